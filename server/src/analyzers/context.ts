@@ -21,6 +21,8 @@ export interface CheckContext {
   deployed?: (() => DeployedObjects) | undefined
   /** Default: `areInOneFile`. */
   areTogether?: AreTogether | undefined
+  /** The object's chart only prints it with values that the check has set. */
+  isSwitchedOnForCheck?: boolean | undefined
   /** For the text of a chart's template: what its Chart.yaml says. */
   chart?: (() => Chart | undefined) | undefined
 }

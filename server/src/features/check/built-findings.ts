@@ -86,6 +86,7 @@ function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
   const findIn = (cluster: () => Cluster): AnalyzerFinding[] =>
     checkPolicy({ object, analyzer }, settings, {
       findOld,
+      isSwitchedOnForCheck: Boolean(build.release?.switches.length),
       cluster:
         lookUp &&
         (() => {

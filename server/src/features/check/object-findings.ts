@@ -38,13 +38,14 @@ export interface Surroundings {
   /** Called when a rule asks for other objects; absent if they are not known. */
   cluster?: (() => Cluster) | undefined
   findOld?: FindOld | undefined
+  isSwitchedOnForCheck?: boolean
 }
 
 /** The problems in every version of the range. */
 export function checkPolicy(
   { object, analyzer }: SupportedObject,
   options: CheckOptions & { snapshot?: Snapshot | undefined },
-  { cluster, findOld }: Surroundings,
+  { cluster, findOld, isSwitchedOnForCheck }: Surroundings,
 ): AnalyzerFinding[] {
   const { kubernetesVersion, snapshot } = options
   const { gates, bucketPermission } = resolveServerSettings(options)
@@ -57,6 +58,7 @@ export function checkPolicy(
     before: findOld?.ofOtherKind,
     deployed: cluster && (() => cluster().deployed(analyzer)),
     areTogether: snapshot?.memo(createTogetherTest),
+    isSwitchedOnForCheck,
     // Only the text of a template shows for which versions it prints a field.
     chart: snapshot && !object.rendered ? () => findChartOfTemplate(object, snapshot) : undefined,
   }
