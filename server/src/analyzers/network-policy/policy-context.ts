@@ -27,6 +27,8 @@ export interface PolicyContext extends ClusterContext {
   /** Whether other files are known, not only this policy. */
   hasDeployed: boolean
   areTogether: AreTogether
+  /** Its chart only prints it with values that the check has set. */
+  isSwitchedOnForCheck: boolean
 }
 
 export interface ClusterContext extends PodContext {
@@ -38,11 +40,11 @@ export interface ClusterContext extends PodContext {
 export function createPolicyContext(
   object: KubernetesObject,
   policy: NetworkPolicy,
-  { deployed, areTogether = areInOneFile }: CheckContext,
+  { deployed, areTogether = areInOneFile, isSwitchedOnForCheck = false }: CheckContext,
 ): PolicyContext {
   const index = () => indexPolicies(policiesByNamespace([object]), () => policy)
   const clusterContext = deployed ? deployed().memo(createClusterContext) : clusterContextFrom(EMPTY_CLUSTER, index())
-  return { policy, object, hasDeployed: deployed !== undefined, areTogether, ...clusterContext }
+  return { policy, object, hasDeployed: deployed !== undefined, areTogether, isSwitchedOnForCheck, ...clusterContext }
 }
 
 /** All policies whose namespace a template fills in are neighbors, so that PLACEHOLDER finds them. */

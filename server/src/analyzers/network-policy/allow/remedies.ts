@@ -34,11 +34,14 @@ function joinSides(needed: NeededConnection, editsOfSides: readonly SideEdit[][]
   const length = Math.max(...editsOfSides.map(edits => edits.length))
   return Array.from({ length }, (_, rank) => {
     const chosenEdits = editsOfSides.flatMap(edits => edits[rank] ?? edits.slice(-1))
-    return { title: titleOf(needed, chosenEdits), edits: chosenEdits.map(({ edit }) => edit) }
+    return { title: formatRemedyTitle(needed, chosenEdits), edits: chosenEdits.map(({ edit }) => edit) }
   })
 }
 
-function titleOf({ from, to, ports }: NeededConnection, edits: readonly SideEdit[]): string {
+export function formatRemedyTitle(
+  { from, to, ports }: Omit<NeededConnection, 'request'>,
+  edits: readonly SideEdit[],
+): string {
   const connection = `${listAnd(ports.map(formatNeededPort))} from ${endInWords(from)} to ${endInWords(to)}`
   const unlabeled = [from, to].find(lacksLabels)
   const remark = unlabeled ? ` (no file shows the labels of ${unlabeled.title})` : ''

@@ -2,6 +2,7 @@ import type { Rule } from '../../rule.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import allowsEverything from './allows-everything.ts'
 import callerBlocked from './caller-blocked/rule.ts'
+import connectionBlocked from './connection-blocked/rule.ts'
 import denyExpected from './deny-expected.ts'
 import dnsBlocked from './dns-blocked/rule.ts'
 import emptyList from './empty-list.ts'
@@ -29,6 +30,7 @@ import wrongPort from './wrong-port.ts'
 export const rules: readonly Rule<PolicyContext>[] = [
   allowsEverything,
   callerBlocked,
+  connectionBlocked,
   denyExpected,
   dnsBlocked,
   emptyList,

@@ -1,0 +1,51 @@
+/** The edits of "allow" as a quick fix, which can change one policy and add another one after it. */
+
+import { isSameObject } from '../../../../objects/object.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import type { NewObject } from '../../../remedy.ts'
+import { formatRemedyTitle } from '../../allow/remedies.ts'
+import { listSideEdits, type SideEdit } from '../../allow/side-edits.ts'
+import { ENDS } from '../../allow/sides.ts'
+import type { TrafficSide } from '../../evaluate/selection.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { type BlockedConnection, type Denial, toCautiousEndpoint } from './denials.ts'
+
+/**
+ * Plans the fix for a connection that is reported for `denial`. If the other end also denies it and cannot be changed from
+ * here, the title says so. It is not preferred: the author of the policy decides what it allows.
+ */
+export function planAllowFixes(connection: BlockedConnection, denial: Denial, target: PolicyContext): FixPlan[] {
+  const { from, to, port, denials } = connection
+  if (from.labels.size === 0 || to.labels.size === 0) return []
+  const editsOfAllEnds = denials.flatMap(({ side }) => findSideEdit(connection, side, target) ?? [])
+  const isComplete =
+    denials.length === 1 || (from.namespace === to.namespace && listNewPolicies(editsOfAllEnds).length <= 1)
+  const edits = isComplete ? editsOfAllEnds : [findSideEdit(connection, denial.side, target) ?? []].flat()
+  const ends = { from: toCautiousEndpoint(from, target), to: toCautiousEndpoint(to, target), ports: [port] }
+  const [newPolicy] = listNewPolicies(edits)
+  return [
+    {
+      title: `${formatRemedyTitle(ends, edits)}${isComplete ? '' : ` (only ${denial.side})`}`,
+      changes: edits.flatMap(({ edit }) => ('changes' in edit ? edit.changes : [])),
+      ...(newPolicy && { beside: placeLikePolicy(newPolicy, target) }),
+    },
+  ]
+}
+
+/** Finds the shortest edit for one end that opens nothing else, and changes no other object than the checked policy. */
+function findSideEdit(connection: BlockedConnection, side: TrafficSide, target: PolicyContext): SideEdit | undefined {
+  const subject = toCautiousEndpoint(connection[ENDS[side].subject], target)
+  const peer = toCautiousEndpoint(connection[ENDS[side].peer], target)
+  const ports = [connection.port]
+  const denying = { side, subject, peer, ports, denials: [], isPeerNamespaceGiven: true, mayBeApart: false }
+  return listSideEdits(denying, target).find(
+    ({ edit, reusesPeer }) => !reusesPeer && ('values' in edit || isSameObject(edit.object, target.object)),
+  )
+}
+
+const listNewPolicies = (edits: readonly SideEdit[]): NewObject[] =>
+  edits.flatMap(({ edit }) => ('values' in edit ? edit.values : []))
+
+/** Leaves out the namespace if the checked policy names none, so that both are applied to the same one. */
+const placeLikePolicy = (newPolicy: NewObject, { policy }: PolicyContext): NewObject =>
+  policy.metadata.namespace ? newPolicy : { ...newPolicy, metadata: { name: newPolicy.metadata.name } }

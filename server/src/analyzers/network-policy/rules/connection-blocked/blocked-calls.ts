@@ -1,0 +1,114 @@
+/** The calls in the settings of workloads that policies deny, grouped by their cause. */
+import { groupBy } from '../../../../base/group-by.ts'
+import type { Setting } from '../../../../cluster/read-settings.ts'
+import { isFinalObject } from '../../../../objects/object.ts'
+import type { NeededPort } from '../../allow/needed.ts'
+import { verdictAtPort } from '../../evaluate/decision.ts'
+import type { Evaluator } from '../../evaluate/evaluator.ts'
+import { targetPortNumber } from '../../lint/route-targets.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { type ConfiguredCall, listConfiguredCalls, listServiceWorkloads } from './configured-calls.ts'
+import {
+  type BlockedConnection,
+  type Denial,
+  findDenials,
+  toCautiousEndpoint,
+  type WantedConnection,
+} from './denials.ts'
+import { isExplainedByOtherWarning } from './other-warnings.ts'
+
+export interface BlockedCall extends BlockedConnection {
+  setting: Setting
+}
+
+/** A call, as one of those that have the same cause. */
+export interface CausedCall {
+  call: BlockedCall
+  /** The Service that denies it, the workload whose egress denies it, or the ConfigMap that asks for it. */
+  cause: object
+  denial: Denial
+}
+
+/** All policies of a cluster have the same evaluator. */
+const causesByEvaluator = new WeakMap<Evaluator, CausedCall[][]>()
+
+/** Lists the blocked calls of the whole cluster, with one list for each cause. */
+export function listBlockedCallsByCause(context: PolicyContext): CausedCall[][] {
+  const causes = causesByEvaluator.get(context.evaluator) ?? groupByCause(listBlockedCalls(context))
+  causesByEvaluator.set(context.evaluator, causes)
+  return causes
+}
+
+/** Lists each blocked connection once, in an order that does not depend on that of the files. */
+function listBlockedCalls(context: PolicyContext): BlockedCall[] {
+  const callsBySetting = groupBy(
+    context.cluster.memo(listConfiguredCalls),
+    ({ setting, service }) => `${service.namespace}/${service.name} ${setting.name}`,
+  )
+  const blockedCalls = [...callsBySetting.values()].flatMap(calls => findBlockedAmong(calls, context))
+  const callsByConnection = groupBy(blockedCalls, ({ from, service, port }) =>
+    [from.namespace, from.name, from.kind, service.namespace, service.name, port.protocol, port.port].join(' '),
+  )
+  return [...callsByConnection].sort(([a], [b]) => a.localeCompare(b, 'en')).flatMap(([, calls]) => calls.slice(0, 1))
+}
+
+/**
+ * Finds the blocked ones among calls with the same setting and Service. If the setting serves another workload, it may come
+ * from a common block, and does not show that this one connects.
+ */
+function findBlockedAmong(calls: readonly ConfiguredCall[], context: PolicyContext): BlockedCall[] {
+  const servedClients = new Set(calls.filter(call => mayWork(call, context)).map(({ client }) => client))
+  const isShared = ({ client }: ConfiguredCall) => servedClients.size > (servedClients.has(client) ? 1 : 0)
+  return calls.flatMap(call => (isShared(call) ? [] : (toBlockedCall(call, context) ?? [])))
+}
+
+/** Whether the client is the destination itself, or may be allowed to reach it. */
+function mayWork(call: ConfiguredCall, context: PolicyContext): boolean {
+  if (listServiceWorkloads(call.service, context.cluster).includes(call.client)) return true
+  return listConnectionsOfCall(call, context).some(({ from, to, port }) => {
+    const decision = context.evaluator.connection(toCautiousEndpoint(from, context), toCautiousEndpoint(to, context))
+    return verdictAtPort(decision, port) !== 'denied'
+  })
+}
+
+/** Lists one connection for each workload to which the Service forwards the call. */
+function listConnectionsOfCall(
+  { client, service, servicePort }: ConfiguredCall,
+  { cluster }: PolicyContext,
+): WantedConnection[] {
+  if (!servicePort) return []
+  return listServiceWorkloads(service, cluster).flatMap(to => {
+    const port = targetPortNumber(servicePort, to)
+    return port ? { from: client, to, service, port: { protocol: servicePort.protocol, port } as NeededPort } : []
+  })
+}
+
+/** Returns the call with its denials, if all pods of the Service are denied and no other warning says why. */
+function toBlockedCall(call: ConfiguredCall, context: PolicyContext): BlockedCall | undefined {
+  const { setting } = call
+  if (!isFinalObject(setting.object) || mayWork(call, context)) return undefined
+  const connections = listConnectionsOfCall(call, context).map(connection => ({
+    ...connection,
+    denials: findDenials(connection, context),
+  }))
+  const [connection] = connections
+  if (!connection || connections.some(({ denials }) => denials.length === 0)) return undefined
+  const denials = connection.denials.filter(denial => !isExplainedByOtherWarning(denial, connection, context))
+  return denials.length > 0 ? { ...connection, denials, setting } : undefined
+}
+
+/** Gives each call the one of its possible causes that most calls have. */
+function groupByCause(calls: readonly BlockedCall[]): CausedCall[][] {
+  const candidates = calls.map(listPossibleCauses)
+  const candidatesByCause = groupBy(candidates.flat(), ({ cause }) => cause)
+  const countCalls = ({ cause }: CausedCall) => candidatesByCause.get(cause)?.length ?? 0
+  const chosen = candidates.flatMap(ofCall => ofCall.toSorted((a, b) => countCalls(b) - countCalls(a)).slice(0, 1))
+  return [...groupBy(chosen, ({ cause }) => cause).values()]
+}
+
+function listPossibleCauses(call: BlockedCall): CausedCall[] {
+  const { denials, service, from, setting } = call
+  const ofEnds = denials.map(denial => ({ call, denial, cause: denial.side === 'ingress' ? service : from }))
+  if (setting.object === from.object) return ofEnds
+  return [...ofEnds, ...denials.slice(0, 1).map(denial => ({ call, denial, cause: setting.object }))]
+}

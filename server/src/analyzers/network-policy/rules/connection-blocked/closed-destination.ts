@@ -1,0 +1,140 @@
+import { groupBy } from '../../../../base/group-by.ts'
+import type { Service, Workload } from '../../../../cluster/workload.ts'
+import { isFinalObject } from '../../../../objects/object.ts'
+import { selectsAll } from '../../../../objects/selectors.ts'
+import { atEntry } from '../../../../yaml/path.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import { defineCheck } from '../../../rule.ts'
+import { formatNeededPort, type NeededPort } from '../../allow/needed.ts'
+import { isolatesDirection } from '../../defaults.ts'
+import type { Evaluator } from '../../evaluate/evaluator.ts'
+import type { IndexedPolicy } from '../../evaluate/policies.ts'
+import { opensPort } from '../../evaluate/ports.ts'
+import { targetPortNumber } from '../../lint/route-targets.ts'
+import type { NetworkPolicyRule, Peer } from '../../model.ts'
+import { isOtherPolicy, type PolicyContext } from '../../policy-context.ts'
+import { podsMatchingPeer, selectedWorkloads } from '../../selected-pods.ts'
+import { planAllowFixes } from './allow-fix.ts'
+import { listBlockedCallsByCause } from './blocked-calls.ts'
+import { listServiceWorkloads } from './configured-calls.ts'
+import { type BlockedConnection, findDenials, findIsolation, missingRulePlace, toCautiousEndpoint } from './denials.ts'
+
+/** An egress rule that names the pods of `to` by their labels. */
+interface NamingRule {
+  indexed: IndexedPolicy
+  rule: NetworkPolicyRule
+  peer: Peer
+  to: Workload
+}
+
+type RefusedConnection = NamingRule & BlockedConnection
+
+export default defineCheck<PolicyContext>()({
+  messages: {
+    closed:
+      'The pods of {destination} admit no one, although policy "{policy}" allows egress to them. Allow ingress from {client} on {port}.',
+  },
+  check(target, { report }) {
+    if (target.policy.ingress.length > 0 || !isolatesDirection(target.policy, 'Ingress')) return
+    const refusedConnections = selectedWorkloads(target)
+      .filter(workload => isClosedByPolicy(workload, target))
+      .flatMap(workload => listNamingRules(workload, target))
+      .flatMap(namingRule => findRefusedConnection(namingRule, target) ?? [])
+    for (const connections of groupBy(refusedConnections, ({ service }) => service).values()) {
+      const [connection] = connections
+      const [denial] = connection?.denials ?? []
+      if (!connection || !denial || hasBlockedCall(connection.service, target)) continue
+      const { from, to, port, indexed } = connection
+      const data = {
+        destination: quoteIfNeeded(to.name),
+        policy: indexed.policy.metadata.name,
+        client: quoteIfNeeded(from.name),
+        port: formatNeededPort(port),
+      }
+      const related = connections.map(({ indexed: { object }, peer }) => ({
+        object,
+        at: atEntry(peer.path),
+        message: 'This allows egress to the pods.',
+      }))
+      report('closed', missingRulePlace(denial), data, { related, fixes: planAllowFixes(connection, denial, target) })
+    }
+  },
+})
+
+/** Whether no policy that selects a workload has an ingress rule, and the checked one is the one to blame. */
+function isClosedByPolicy(workload: Workload, target: PolicyContext): boolean {
+  const policies = target.evaluator.policies('ingress', toCautiousEndpoint(workload, target))
+  if (policies.some(({ indexed }) => indexed.policy.ingress.length > 0)) return false
+  const isolation = findIsolation(workload, 'ingress', target)
+  return isolation !== undefined && !isOtherPolicy(target, isolation.blamed)
+}
+
+/** Whether the other check already reports that a Service denies a client. */
+const hasBlockedCall = (service: Service, target: PolicyContext): boolean =>
+  listBlockedCallsByCause(target).some(calls => calls.some(({ call }) => call.service === service))
+
+/** All policies of a cluster have the same evaluator. */
+const namingRulesByEvaluator = new WeakMap<Evaluator, Map<Workload, NamingRule[]>>()
+
+/** Lists the egress rules in policies for specific pods that name a workload. */
+function listNamingRules(workload: Workload, target: PolicyContext): readonly NamingRule[] {
+  const rulesByWorkload = namingRulesByEvaluator.get(target.evaluator) ?? indexNamingRules(target)
+  namingRulesByEvaluator.set(target.evaluator, rulesByWorkload)
+  return rulesByWorkload.get(workload) ?? []
+}
+
+function indexNamingRules(target: PolicyContext): Map<Workload, NamingRule[]> {
+  const namingRules = target.lookup.namespaces
+    .flatMap(namespace => target.index.inNamespace(namespace))
+    .filter(({ policy, object }) => !policy.incomplete && isFinalObject(object))
+    .filter(({ policy }) => isolatesDirection(policy, 'Egress') && !selectsAll(policy.podSelector))
+    .sort((a, b) => a.title.localeCompare(b.title, 'en'))
+    .flatMap(indexed => indexed.policy.egress.flatMap(rule => rule.peers.map(peer => ({ indexed, rule, peer }))))
+    .filter(({ peer: { podSelector } }) => podSelector && !selectsAll(podSelector))
+    .flatMap(naming => podsMatchingPeer(naming.peer, focusOn(naming.indexed, target)).map(to => ({ ...naming, to })))
+  return groupBy(namingRules, ({ to }) => to)
+}
+
+const focusOn = ({ policy, object }: IndexedPolicy, target: PolicyContext): PolicyContext => ({
+  ...target,
+  policy,
+  object,
+})
+
+/** Finds a connection that a rule allows to closed pods, if they have a Service and its port, and no part of the rule works. */
+function findRefusedConnection(namingRule: NamingRule, target: PolicyContext): RefusedConnection | undefined {
+  const { indexed, to } = namingRule
+  const from = selectedWorkloads(focusOn(indexed, target)).find(workload => workload !== to)
+  const services = target.lookup
+    .services(to.namespace, to.labels)
+    .filter(service => listServiceWorkloads(service, target.cluster).includes(to))
+  const [service] = services
+  const port = findPortOfRule(namingRule, services, target)
+  if (!from || !service || !port || mayPartlyWork(namingRule, from, target)) return undefined
+  const connection = { ...namingRule, from, service, port }
+  const denials = findDenials(connection, target)
+  return denials[0]?.side === 'ingress' ? { ...connection, denials } : undefined
+}
+
+/** Finds a port that the rule allows, and that the pods declare or their Services target. */
+function findPortOfRule(
+  { rule, to }: NamingRule,
+  services: readonly Service[],
+  target: PolicyContext,
+): NeededPort | undefined {
+  const targetPorts = services
+    .flatMap(({ ports }) => ports)
+    .map(servicePort => ({ protocol: servicePort.protocol, port: targetPortNumber(servicePort, to) ?? 0 }))
+  const allowedPort = [...targetPorts, ...to.ports].find(({ protocol, port }) =>
+    opensPort(rule, protocol, port, toCautiousEndpoint(to, target)),
+  )
+  return allowedPort && ({ protocol: allowedPort.protocol, port: allowedPort.port } as NeededPort)
+}
+
+/** Whether the rule also has an address range, or pods that the client may reach. */
+function mayPartlyWork({ indexed, rule }: NamingRule, from: Workload, target: PolicyContext): boolean {
+  const source = toCautiousEndpoint(from, target)
+  const mayBeReached = (to: Workload) =>
+    target.evaluator.connection(source, toCautiousEndpoint(to, target)).mayAllow.length > 0
+  return rule.peers.some(peer => peer.ipBlock || podsMatchingPeer(peer, focusOn(indexed, target)).some(mayBeReached))
+}

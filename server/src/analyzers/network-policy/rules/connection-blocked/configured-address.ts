@@ -1,0 +1,59 @@
+import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import type { RelatedPath } from '../../../finding.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import { defineCheck } from '../../../rule.ts'
+import { formatNeededPort } from '../../allow/needed.ts'
+import { isOtherPolicy, type PolicyContext } from '../../policy-context.ts'
+import { planAllowFixes } from './allow-fix.ts'
+import { type CausedCall, listBlockedCallsByCause } from './blocked-calls.ts'
+import { type Denial, missingRulePlace } from './denials.ts'
+
+export default defineCheck<PolicyContext>()({
+  messages: {
+    single: 'The pods of {client} cannot reach Service "{service}", which {setting} names. Allow {sides} on {port}.',
+    several:
+      'The pods of {client} cannot reach Service "{service}", which {setting} names. Allow {sides} on {port} (1 of {count} blocked connections).',
+  },
+  check(target, { report }) {
+    for (const calls of listBlockedCallsByCause(target)) {
+      const [first] = calls
+      if (!first || isOtherPolicy(target, first.denial.blamed) || isLeftToChartUser(first.denial, target)) continue
+      const { from, service, setting, port, denials } = first.call
+      const data = {
+        client: quoteIfNeeded(from.name),
+        service: service.name,
+        setting: quoteIfNeeded(setting.name),
+        sides: denials.map(({ side }) => side).join(' and '),
+        port: formatNeededPort(port),
+        count: calls.length,
+      }
+      const fixes = calls
+        .filter(({ denial }) => !isOtherPolicy(target, denial.blamed))
+        .slice(0, DISPLAY_LIMITS.names)
+        .flatMap(({ call, denial }) => planAllowFixes(call, denial, target))
+      const related = [...calls.map(linkToSetting), ...linkToOtherPolicies(calls, target)]
+      report(calls.length > 1 ? 'several' : 'single', missingRulePlace(first.denial), data, { related, fixes })
+    }
+  },
+})
+
+/** Whether a chart leaves the rules of a policy to the user who switches it on. */
+const isLeftToChartUser = ({ side }: Denial, { isSwitchedOnForCheck, policy }: PolicyContext): boolean =>
+  isSwitchedOnForCheck && policy[side].length === 0
+
+const linkToSetting = ({ call: { from, service, setting } }: CausedCall): RelatedPath => ({
+  object: setting.object,
+  at: atValue(setting.path),
+  message: `${quoteIfNeeded(setting.name)} of ${quoteIfNeeded(from.name)} names Service "${service.name}".`,
+})
+
+/** Links to the policies that also need a rule: those of the other end, and of further destinations. */
+function linkToOtherPolicies(calls: readonly CausedCall[], target: PolicyContext): RelatedPath[] {
+  const denials = calls.flatMap(({ call }) => call.denials).filter(({ blamed }) => isOtherPolicy(target, blamed))
+  return Array.from(new Map(denials.map(denial => [denial.blamed, denial])).values(), denial => ({
+    object: denial.blamed.object,
+    at: missingRulePlace(denial),
+    message: `This policy also lacks an ${denial.side} rule.`,
+  }))
+}

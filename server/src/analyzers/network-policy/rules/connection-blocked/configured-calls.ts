@@ -1,0 +1,52 @@
+/** The Services that the settings of workloads name. They do not depend on policies. */
+import { memoize } from '../../../../base/memoize.ts'
+import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import { readPodSettings, type Setting } from '../../../../cluster/read-settings.ts'
+import type { Service, ServicePort, Workload } from '../../../../cluster/workload.ts'
+import { isFinalObject } from '../../../../objects/object.ts'
+import { lookupInCluster } from '../../lookup.ts'
+import { createEmptySelector } from '../../model.ts'
+import { findAddressesInText } from './find-addresses.ts'
+
+/** A setting of `client` has the address of `service`. */
+export interface ConfiguredCall {
+  client: Workload
+  setting: Setting
+  service: Service
+  /** undefined: the address does not lead to one of its ports. */
+  servicePort: ServicePort | undefined
+}
+
+/** Lists the calls of all workloads, for `cluster.memo`. */
+export function listConfiguredCalls({ services, configMaps, workloads }: ManifestCluster): ConfiguredCall[] {
+  if (services.length === 0) return []
+  const serviceNames = new Set(services.map(({ name }) => name))
+  const servicesByTitle = indexByTitle(services)
+  const configMapsByTitle = indexByTitle(configMaps)
+  const findAddresses = memoize((text: string) => findAddressesInText(text, serviceNames))
+  return workloads.flatMap(client =>
+    readPodSettings(client, name => configMapsByTitle.get(`${client.namespace}/${name}`)).flatMap(setting =>
+      findAddresses(setting.text).flatMap(address => {
+        const service = servicesByTitle.get(`${address.namespace ?? client.namespace}/${address.service}`)
+        return service ? { client, setting, service, servicePort: findServicePort(service, address.port) } : []
+      }),
+    ),
+  )
+}
+
+const indexByTitle = <T extends { namespace: string; name: string }>(objects: readonly T[]): Map<string, T> =>
+  new Map(objects.map(object => [`${object.namespace}/${object.name}`, object]))
+
+/** Finds the port that an address leads to. If two protocols have its number, TCP is meant. */
+function findServicePort({ ports }: Service, number: number | undefined): ServicePort | undefined {
+  if (number === undefined) return ports.length === 1 ? ports[0] : undefined
+  const numberedPorts = ports.filter(({ port }) => port === number)
+  return numberedPorts.find(({ protocol }) => protocol === 'TCP') ?? numberedPorts[0]
+}
+
+/** Lists the workloads whose pods a Service certainly selects. */
+export function listServiceWorkloads(service: Service, cluster: ManifestCluster): readonly Workload[] {
+  const { selector, namespace, incomplete, object } = service
+  if (incomplete || selector.size === 0 || !isFinalObject(object)) return []
+  return cluster.memo(lookupInCluster).workloads(namespace, { ...createEmptySelector([]), matchLabels: selector })
+}

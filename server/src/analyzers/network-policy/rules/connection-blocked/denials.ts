@@ -1,0 +1,102 @@
+/** Asks the evaluator whether a connection between two workloads is certainly denied, and by which policies. */
+import { memoize } from '../../../../base/memoize.ts'
+import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import { mayBeInGap } from '../../../../cluster/gap.ts'
+import { NETWORK_POLICY_KINDS } from '../../../../cluster/network-policy-kinds.ts'
+import { WORKLOAD_KINDS } from '../../../../cluster/pod-places.ts'
+import type { Service, Workload } from '../../../../cluster/workload.ts'
+import { isFinalObject } from '../../../../objects/object.ts'
+import { selectsAll } from '../../../../objects/selectors.ts'
+import { atKey, type Place } from '../../../../yaml/path.ts'
+import type { NeededPort } from '../../allow/needed.ts'
+import { verdictAtPort } from '../../evaluate/decision.ts'
+import type { PodEndpoint } from '../../evaluate/endpoint.ts'
+import type { IndexedPolicy } from '../../evaluate/policies.ts'
+import { directionOfSide, type TrafficSide } from '../../evaluate/selection.ts'
+import { endpointOfWorkload } from '../../explain/resolve-ends.ts'
+import { directionPlace, hasDirectionSection, sectionPath } from '../../parts.ts'
+import { isWrittenForWorkload, policiesIsolatingWorkload } from '../../pod-policies.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+
+/** A connection that the files ask for. */
+export interface WantedConnection {
+  from: Workload
+  to: Workload
+  /** The port of the pods. */
+  port: NeededPort
+  /** It selects the pods of `to`. */
+  service: Service
+}
+
+/** One end that denies a connection. */
+export interface Denial {
+  side: TrafficSide
+  /** The NetworkPolicies that isolate this end, the most specific one first. */
+  policies: IndexedPolicy[]
+  /** The one that gets the problem. */
+  blamed: IndexedPolicy
+}
+
+export interface BlockedConnection extends WantedConnection {
+  /** Ingress comes first. */
+  denials: Denial[]
+}
+
+const DECIDING_KINDS = [...NETWORK_POLICY_KINDS, ...WORKLOAD_KINDS, 'Service', 'ConfigMap', 'Namespace']
+
+const SIDES_IN_ORDER: readonly TrafficSide[] = ['ingress', 'egress']
+
+const hasNamespace = ({ metadata }: Workload): boolean => metadata.namespace !== ''
+
+const createEndpoints = (cluster: ManifestCluster) =>
+  memoize(
+    (workload: Workload): PodEndpoint => ({
+      ...endpointOfWorkload(workload, cluster),
+      ...(!hasNamespace(workload) && { title: workload.name, isNamespaceUnknown: true, namespaceLabels: new Map() }),
+      mayMatchIpBlocks: true,
+    }),
+  )
+
+/** Returns the pods of a workload without assumptions: an ipBlock may match them, and so may any namespace if they name none. */
+export const toCautiousEndpoint = (workload: Workload, { cluster }: PolicyContext): PodEndpoint =>
+  cluster.memo(createEndpoints)(workload)
+
+/** Lists the ends whose NetworkPolicies certainly deny a connection. */
+export function findDenials(connection: WantedConnection, context: PolicyContext): Denial[] {
+  const { from, to, port } = connection
+  const [source, destination] = [toCautiousEndpoint(from, context), toCautiousEndpoint(to, context)]
+  const sides = SIDES_IN_ORDER.filter(
+    side => verdictAtPort(context.evaluator.side(side, source, destination), port) === 'denied',
+  )
+  // If only one end names its namespace, the files do not say whether both are in the same one.
+  if (sides.length === 0 || hasNamespace(from) !== hasNamespace(to)) return []
+  if (!isFullyKnown(from, context) || !isFullyKnown(to, context)) return []
+  return sides.flatMap(side => findIsolation(side === 'ingress' ? to : from, side, context) ?? [])
+}
+
+const isFullyKnown = ({ object, incomplete, hostNetwork, namespace }: Workload, { cluster }: PolicyContext): boolean =>
+  !incomplete && !hostNetwork && isFinalObject(object) && !mayBeInGap(cluster, DECIDING_KINDS, namespace)
+
+/** Finds the NetworkPolicies that isolate a workload; undefined if there are none, or if unknown ones have a say. */
+export function findIsolation(workload: Workload, side: TrafficSide, context: PolicyContext): Denial | undefined {
+  const isolating = policiesIsolatingWorkload(workload, directionOfSide(side), context) ?? []
+  const isInNamespace = ({ namespace }: IndexedPolicy) => namespace === workload.namespace
+  // The evaluator does not see the rules of a policy without a namespace, which may be applied to that of the pods.
+  if (isolating.some(indexed => !isInNamespace(indexed) && indexed.policy[side].length > 0)) return undefined
+  const policies = isolating.filter(isInNamespace).sort(bySpecificity(side))
+  const blamed = policies.find(indexed => isWrittenForWorkload(indexed, workload, context.areTogether))
+  return blamed && { side, policies, blamed }
+}
+
+/** Orders policies independently of the order of the files. */
+const bySpecificity = (side: TrafficSide) => (a: IndexedPolicy, b: IndexedPolicy) =>
+  Number(selectsAll(a.policy.podSelector)) - Number(selectsAll(b.policy.podSelector)) ||
+  b.policy[side].length - a.policy[side].length ||
+  a.title.localeCompare(b.title, 'en')
+
+/** Returns where the blamed policy lacks a rule. */
+export function missingRulePlace({ side, blamed }: Denial): Place {
+  const direction = directionOfSide(side)
+  if (hasDirectionSection(blamed, direction)) return atKey(sectionPath(blamed.policy, direction))
+  return directionPlace(blamed.policy, direction)
+}

@@ -1,0 +1,60 @@
+/** Finds the addresses in the text of a setting, whatever its format is. */
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
+
+/** A host that has the form of a Service's name. */
+export interface WrittenAddress {
+  service: string
+  /** undefined: that of the pod. */
+  namespace: string | undefined
+  /** As written, or by the scheme. */
+  port: number | undefined
+}
+
+const COMMENT_LINE = /^\s*(?:#|\/\/|;)/
+
+const WORD = /[\w.-]+/g
+
+/** web, web.shop, web.shop.svc, web.shop.svc.cluster.local */
+const SERVICE_HOST = /^([a-z][a-z\d-]*)(?:\.([a-z\d-]+)(\.svc(?:\..*)?)?)?$/
+
+/** What a URL has before its host: the scheme, and perhaps a user. */
+const URL_START = /\b([a-z][a-z\d+]*):\/\/(?:[^\s/@]*@)?$/i
+
+/** What follows the user of a URL, which can look like a host. */
+const REST_OF_USER = /^[^\s/@,"']*@/
+
+const PORT = /^:(\d+)(?![\w-])/
+
+/** A variable continues the host, or is its port. */
+const OPEN_END = /^(?::[^\s"']|[${])/
+
+/** The characters on each side of a host that are read. It keeps the time for a long line linear. */
+const SURROUNDINGS = 200
+
+const PORTS_BY_SCHEME = new Map(Object.entries({ http: 80, ws: 80, https: 443, wss: 443 }))
+
+/** Lists the URLs, the hosts with a port and the names with ".svc" outside of comments. A bare name can mean anything. */
+export const findAddressesInText = (text: string, serviceNames: ReadonlySet<string>): WrittenAddress[] =>
+  text
+    .split('\n')
+    .filter(line => !COMMENT_LINE.test(line))
+    .flatMap(line => Array.from(line.matchAll(WORD)).flatMap(word => readAddress(line, word, serviceNames) ?? []))
+
+/** Reads a word of a line as the host of an address; undefined if it is something else, or only partly known. */
+function readAddress(
+  line: string,
+  { 0: host, index: start }: RegExpExecArray,
+  serviceNames: ReadonlySet<string>,
+): WrittenAddress | undefined {
+  const [, service, namespace, serviceDomain] = SERVICE_HOST.exec(host) ?? []
+  if (service === undefined || !serviceNames.has(service)) return undefined
+  const before = line.slice(Math.max(0, start - SURROUNDINGS), start)
+  const after = line.slice(start + host.length, start + host.length + SURROUNDINGS)
+  const scheme = URL_START.exec(before)?.[1]?.toLowerCase()
+  const isInPath = scheme === undefined && before.endsWith('/') && !before.endsWith('//')
+  if (isInPath || REST_OF_USER.test(after) || hasPlaceholder(before.slice(-1) + after.slice(0, 1))) return undefined
+  const writtenPort = PORT.exec(after)?.[1]
+  if (writtenPort !== undefined) return { service, namespace, port: Number(writtenPort) }
+  if (OPEN_END.test(after) || (scheme === undefined && serviceDomain === undefined)) return undefined
+  return { service, namespace, port: PORTS_BY_SCHEME.get(scheme ?? '') }
+}
