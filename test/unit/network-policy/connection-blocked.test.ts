@@ -83,7 +83,7 @@ describe('an address in a setting', () => {
     const problems = problemsIn({ 'all.yaml': textWith({ client }), 'settings.yaml': configMap('address: "db:80"') })
     assert.deepEqual(
       problems.map(({ message }) => message),
-      [`The pods of web cannot reach Service "db", which ${name} names. Allow ingress on TCP 8080.`],
+      [`The pods of web cannot reach Service "db", the address in ${name}. Allow ingress on TCP 8080.`],
     )
   })
 

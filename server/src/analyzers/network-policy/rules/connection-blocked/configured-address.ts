@@ -11,9 +11,9 @@ import { type Denial, missingRulePlace } from './denials.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
-    single: 'The pods of {client} cannot reach Service "{service}", which {setting} names. Allow {sides} on {port}.',
+    single: 'The pods of {client} cannot reach Service "{service}", the address in {setting}. Allow {sides} on {port}.',
     several:
-      'The pods of {client} cannot reach Service "{service}", which {setting} names. Allow {sides} on {port} (1 of {count} blocked connections).',
+      'The pods of {client} cannot reach Service "{service}", the address in {setting}. Allow {sides} on {port} (1 of {count} blocked connections).',
   },
   check(target, { report }) {
     for (const calls of listBlockedCallsByCause(target)) {
