@@ -1,6 +1,6 @@
 import { flatMap } from '../base/flat-map.ts'
 import { groupBy } from '../base/group-by.ts'
-import { createMemo, memoizeByObject, memoizeLast } from '../base/memoize.ts'
+import { createMemo, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import { applyToNamespace, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
@@ -52,8 +52,6 @@ export interface ManifestCluster {
   /** The Pods that their workload represents. A Pod with labels of its own is one of `workloads`, also if it has an owner. */
   replicas: readonly Workload[]
   services: readonly Service[]
-  /** Only rules read them. No answer depends on them. */
-  configMaps: readonly ConfigMap[]
   routes: readonly Route[]
   nodes: readonly ClusterNode[]
   cidrGroups: readonly CidrGroup[]
@@ -71,6 +69,8 @@ export interface ManifestCluster {
   namespaces: ReadonlyMap<string, Namespace>
   workloadsIn(namespace: string): readonly Workload[]
   servicesIn(namespace: string): readonly Service[]
+  /** Only rules read ConfigMaps. No answer depends on them. */
+  findConfigMap(namespace: string, name: string): ConfigMap | undefined
   /** The labels of a namespace. If it is not in the files, it has only the label with its name, if that is known. */
   namespaceLabels(namespace: string): Labels
   /** Whether objects that answers read depend on the namespace that the files are applied to. */
@@ -142,13 +142,15 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
   const namespaces = mergeNamespaces(collect(part => part.namespaces))
   const workloadsByNamespace = groupByNamespace(workloads)
   const servicesByNamespace = groupByNamespace(services)
+  const indexConfigMaps = once(
+    () => new Map(collect(part => part.configMaps).map(map => [`${map.namespace}/${map.name}`, map])),
+  )
   const cluster: ManifestCluster = {
     namespace: applied,
     workloads,
     writtenWorkloads,
     replicas,
     services,
-    configMaps: collect(part => part.configMaps),
     routes: latest(collect(part => part.routes)),
     nodes: collect(part => part.nodes),
     cidrGroups: collect(part => part.cidrGroups),
@@ -162,6 +164,7 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     namespaces,
     workloadsIn: namespace => workloadsByNamespace.get(namespace) ?? [],
     servicesIn: namespace => servicesByNamespace.get(namespace) ?? [],
+    findConfigMap: (namespace, name) => indexConfigMaps().get(`${namespace}/${name}`),
     namespaceLabels: name =>
       namespaces.get(name)?.labels ?? (name === FILES_NAMESPACE ? new Map() : withNameLabel(name)),
     isOpen: parts.some(({ open }) => open.some(({ kind }) => kind !== 'ConfigMap')),

@@ -242,3 +242,11 @@ describe('the fix', () => {
     assertAnswers(text, { 'shop/web -> shop/db:8080': true, 'shop/web -> shop/db:8081': false })
   })
 })
+
+describe('a denial that another warning explains', () => {
+  it.each([
+    ['a typo in a peer', { policy: ingress(`{from: [{${pods('wbe')}}]}`) }],
+    ['a slip in a port', { policy: ingress(`{from: [{${pods('web')}}], ports: [{port: 8081}]}`) }],
+    ['a policy that misses its pods', { policy: policy('db', pods('store')), further: denyAll('Ingress') }],
+  ])('is not reported again: %s', (_, changes) => assert.deepEqual(problemsWith(changes), []))
+})

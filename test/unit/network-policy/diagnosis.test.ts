@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { type Files, helmRelease, join, object, open } from '../gitops/files.ts'
+import { withEdits } from '../ranges.ts'
 
 const inShop = (apiVersion: string, kind: string, name: string, spec: string) =>
   object(apiVersion, kind, name, `spec: ${spec}`, 'namespace: shop')
@@ -32,7 +33,7 @@ const warningsOf = (...objects: string[]) =>
 function applyFirstFix(files: Files): Files {
   const [problem] = problemsIn(files)
   assert.ok(problem?.fixes[0])
-  return { ...files, [problem.uri]: applyEdits(files[problem.uri] ?? '', problem.fixes[0].edits) }
+  return { ...files, [problem.uri]: withEdits(files[problem.uri] ?? '', problem.fixes[0].edits) }
 }
 
 describe('A policy that misses its namesake', () => {
@@ -149,6 +150,9 @@ describe('A port that the pods do not have', () => {
   test('is no mistake if the workload mentions it, or the namespace has a gap', () => {
     const slip = allowing(rule('pilot', 7141))
     assert.deepEqual(warningsOf(deployment('ledger', 'app: ledger', ', args: ["--admin=:7141"]'), ...OTHERS, slip), [])
+    const settings = object('v1', 'ConfigMap', 'settings', 'data: {ADMIN: "7141"}', 'namespace: shop')
+    const reading = deployment('ledger', 'app: ledger', ', envFrom: [{configMapRef: {name: settings}}]')
+    assert.deepEqual(warningsOf(reading, settings, ...OTHERS, slip), [])
     assert.deepEqual(warnings(slip, helmRelease('other', 'shop', 'other')), [])
   })
 })

@@ -1,8 +1,8 @@
 /** Why a port of a rule matches nothing that its destinations serve. */
 
+import { readPodSettings } from '../../../cluster/read-settings.ts'
 import type { Service, ServicePort, Workload } from '../../../cluster/workload.ts'
 import { editDistance } from '../../../kubernetes/nearest.ts'
-import type { KubernetesObject } from '../../../objects/object.ts'
 import { listSourceTexts } from '../../../objects/object.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { protocolOfPort } from '../defaults.ts'
@@ -122,7 +122,7 @@ function findWrongNumber(
   if (candidates.length === 0 || !namesKnownPods(destinations, target)) return undefined
   const slip = candidates.find(exposed => isOneEditAway(exposed) && isClosedToPeers(exposed, rule, target))
   const meant = slip ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, target))
-  if (!meant || pods.some(({ object }) => mentionsNumber(object, `${port.port}`))) return undefined
+  if (!meant || pods.some(pod => mentionsNumber(pod, `${port.port}`, target))) return undefined
   return { type: slip ? 'slip' : 'closed', port, meant, isCertain: true }
 }
 
@@ -166,6 +166,9 @@ function admitsNobody(workload: Workload, target: PolicyInCluster): boolean {
   return policies.some(({ isolates }) => isolates) && !listExposedPortsOfPod(workload, target).some(isOpen)
 }
 
-/** Whether a flag, an annotation, a patch or the values of a chart have the number, so that the program may listen on it. */
-const mentionsNumber = (object: KubernetesObject, number: string): boolean =>
-  listSourceTexts(object).some(text => text.includes(number) && text.split(/\D+/).includes(number))
+/** Whether a workload, its ConfigMaps or the values of its chart have the number, so that the program may listen on it. */
+function mentionsNumber(workload: Workload, number: string, { cluster }: PolicyInCluster): boolean {
+  const settings = readPodSettings(workload, name => cluster.findConfigMap(workload.namespace, name))
+  const texts = [...listSourceTexts(workload.object), ...settings.map(({ text }) => text)]
+  return texts.some(text => text.includes(number) && text.split(/\D+/).includes(number))
+}

@@ -18,14 +18,13 @@ export interface ConfiguredCall {
 }
 
 /** Lists the calls of all workloads, for `cluster.memo`. */
-export function listConfiguredCalls({ services, configMaps, workloads }: ManifestCluster): ConfiguredCall[] {
+export function listConfiguredCalls({ services, workloads, findConfigMap }: ManifestCluster): ConfiguredCall[] {
   if (services.length === 0) return []
   const serviceNames = new Set(services.map(({ name }) => name))
-  const servicesByTitle = indexByTitle(services)
-  const configMapsByTitle = indexByTitle(configMaps)
+  const servicesByTitle = new Map(services.map(service => [`${service.namespace}/${service.name}`, service]))
   const findAddresses = memoize((text: string) => findAddressesInText(text, serviceNames))
   return workloads.flatMap(client =>
-    readPodSettings(client, name => configMapsByTitle.get(`${client.namespace}/${name}`)).flatMap(setting =>
+    readPodSettings(client, name => findConfigMap(client.namespace, name)).flatMap(setting =>
       findAddresses(setting.text).flatMap(address => {
         const service = servicesByTitle.get(`${address.namespace ?? client.namespace}/${address.service}`)
         return service ? { client, setting, service, servicePort: findServicePort(service, address.port) } : []
@@ -33,9 +32,6 @@ export function listConfiguredCalls({ services, configMaps, workloads }: Manifes
     ),
   )
 }
-
-const indexByTitle = <T extends { namespace: string; name: string }>(objects: readonly T[]): Map<string, T> =>
-  new Map(objects.map(object => [`${object.namespace}/${object.name}`, object]))
 
 /** Finds the port that an address leads to. If two protocols have its number, TCP is meant. */
 function findServicePort({ ports }: Service, number: number | undefined): ServicePort | undefined {

@@ -1,35 +1,32 @@
-import { NEWEST } from '../../../../kubernetes/version.ts'
-import { matchPeers } from '../../evaluate/peer.ts'
+import type { Workload } from '../../../../cluster/workload.ts'
+import { selectsLabels } from '../../../../objects/selectors.ts'
+import { findRuleCorrection } from '../../diagnosis/corrections.ts'
+import { withoutTypo } from '../../diagnosis/label-typo.ts'
+import { diagnoseSubject } from '../../diagnosis/subject.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
-import type { TrafficSide } from '../../evaluate/selection.ts'
-import { targetPortNumber } from '../../lint/route-targets.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import servicePortRule from '../service-port/rule.ts'
 import { type Denial, toCautiousEndpoint, type WantedConnection } from './denials.ts'
 
-/** Whether another rule already warns about the reason why the policies of one end deny a connection. */
-export const isExplainedByOtherWarning = (
+/** Whether another rule already warns about the mistake that makes the policies of one end deny a connection. */
+export function isExplainedByOtherWarning(
   { policies, side }: Denial,
-  connection: WantedConnection,
-  context: PolicyContext,
-): boolean => policies.some(indexed => hasServicePortWarning(indexed, side, connection, context))
-
-/** Whether netpol/service-port warns about a port that was written for this connection. */
-function hasServicePortWarning(
-  indexed: IndexedPolicy,
-  side: TrafficSide,
-  { from, to, port, service }: WantedConnection,
+  { from, to, port }: WantedConnection,
   context: PolicyContext,
 ): boolean {
-  const { policy, object } = indexed
-  const peer = toCautiousEndpoint(side === 'ingress' ? from : to, context)
-  const servicePorts = service.ports.filter(servicePort => targetPortNumber(servicePort, to) === port.port)
-  const paths = policy[side]
-    .filter(rule => matchPeers(rule, peer, indexed) !== false)
-    .flatMap(rule => rule.ports)
-    .filter(written => servicePorts.some(servicePort => servicePort.port === written.port))
-    .map(written => [...written.path, 'port'].join())
-  if (paths.length === 0) return false
-  const findings = servicePortRule.run({ ...context, policy, object }, NEWEST)
-  return findings.some(({ severity, at }) => severity === 'warning' && paths.includes(at.path.join()))
+  const [subject, peer] = side === 'ingress' ? [to, from] : [from, to]
+  const ends = { otherEnd: toCautiousEndpoint(peer, context), destination: toCautiousEndpoint(to, context), port }
+  const hasCorrection = ({ policy, object }: IndexedPolicy) =>
+    policy[side].some(rule => findRuleCorrection(rule, ends, { ...context, policy, object })?.isCertain)
+  return (
+    policies.some(hasCorrection) ||
+    context.index.inNamespace(subject.namespace).some(indexed => missesWorkload(indexed, subject, context))
+  )
+}
+
+/** Whether netpol/selects-no-pods warns that a policy was written for a workload, and does not select it. */
+function missesWorkload({ policy, object }: IndexedPolicy, workload: Workload, context: PolicyContext): boolean {
+  const mistake = diagnoseSubject({ ...context, policy, object })
+  if (mistake?.type === 'pod-typo')
+    return mistake.isCertain && selectsLabels(withoutTypo(policy.podSelector, mistake.typo), workload.labels)
+  return mistake !== undefined && 'workload' in mistake && mistake.workload === workload
 }
