@@ -426,7 +426,8 @@ describe('A policy of Cilium that blocks the cluster DNS', () => {
   const LONE_DENY = 'egressDeny: [{toCIDR: [169.254.169.254/32]}]'
 
   it('is reported if it allows pods or names, or only denies', () => {
-    assert.deepEqual(problemsIn(PAY), ['netpol/dns-blocked spec.egress'])
+    assert.deepEqual(problemsIn(ofShop('egress: [{toEndpoints: [{}]}]')), ['netpol/dns-blocked spec.egress'])
+    assert.deepEqual(problemsIn(PAY), ['netpol/dns-blocked spec.egress[0].toFQDNs'])
     assert.deepEqual(problemsIn(ofCluster(`endpointSelector: {}, ${LONE_DENY}`)), [
       'netpol/dns-blocked spec.egressDeny',
     ])

@@ -71,7 +71,14 @@ rows('dns-blocked', [WEB, policy('policyTypes: [Egress], egress: [{to: [{podSele
     /no egress rule/,
   ],
   'Cilium allows the world': [[cilium('egress: [{toEntities: [world]}]')], /no egress rule/],
-  'Cilium allows a name': [[cilium('egress: [{toFQDNs: [{matchName: example.com}]}]')], /no egress rule/],
+  'Cilium allows a name': [
+    [
+      cilium(
+        'egress: [{toFQDNs: [{matchName: example.com}], toPorts: [{ports: [{port: "853"}], rules: {dns: [{matchPattern: "*"}]}}]}]',
+      ),
+    ],
+    /no egress rule/,
+  ],
 })
 
 const DENY_OUT = to('Deny', net('0.0.0.0/0'))

@@ -6,6 +6,7 @@ import { defineRule } from '../rule.ts'
 import { adminKindOf, USUAL_VERSIONS } from './admin/schema.ts'
 import { admin, storeAdminPolicy } from './admin/support.ts'
 import ciliumDnsBlocked from './cilium/dns-blocked.ts'
+import missingDnsRule from './cilium/missing-dns-rule.ts'
 import { type PolicyApi, policyApiOf } from './kinds.ts'
 import { createPolicyContext, type PolicyContext } from './policy-context.ts'
 import { readLatestNetworkPolicy } from './read.ts'
@@ -18,7 +19,7 @@ import selectsNoPods from './rules/selects-no-pods/rule.ts'
 /** Cilium's fields change with its releases, so its policies are not validated. */
 const cilium = defineObjectSupport<PolicyContext>({
   rules: [
-    defineRule<PolicyContext>()({ ...dnsBlocked, checks: [ciliumDnsBlocked] }),
+    defineRule<PolicyContext>()({ ...dnsBlocked, checks: [ciliumDnsBlocked, missingDnsRule] }),
     defineRule<PolicyContext>()({ ...callerBlocked, checks: [apiClient] }),
     defineRule<PolicyContext>()({ ...selectsNoPods, checks: [ciliumOwnPods] }),
   ],

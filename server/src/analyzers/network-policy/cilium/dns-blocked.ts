@@ -1,3 +1,4 @@
+import { once } from '../../../base/memoize.ts'
 import { isFinalObject } from '../../../objects/object.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { defineCheck } from '../../rule.ts'
@@ -7,6 +8,7 @@ import type { NetworkPolicyRule } from '../model.ts'
 import { isDecidedElsewhere } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 import { createEndpointCache } from '../selected-pods.ts'
+import { listMissingDnsRules } from './unlearned-names.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -37,6 +39,7 @@ function findBlocked(checkedPolicy: IndexedPolicy, target: PolicyContext) {
   const { cluster, evaluator } = target
   const workloads =
     checkedPolicy.namespace === CLUSTER_WIDE ? cluster.workloads : cluster.workloadsIn(checkedPolicy.namespace)
+  const policiesWithoutDnsRule = once(() => new Set(listMissingDnsRules(target).map(({ names }) => names.indexed)))
   return workloads.find(workload => {
     if (workload.hostNetwork || workload.incomplete) return false
     const pod = cluster.memo(createEndpointCache)(workload)
@@ -44,6 +47,8 @@ function findBlocked(checkedPolicy: IndexedPolicy, target: PolicyContext) {
     // A NetworkPolicy with egress rules reports it, and has a fix.
     if (policies.some(({ indexed: { policy } }) => !policy.extension && policy.egress.length > 0)) return false
     const isSelected = policies.some(selected => selected.indexed === checkedPolicy && selected.selects === true)
-    return isSelected && !mayReachDns(pod, 'UDP', target) && !isDecidedElsewhere(pod, 'Egress', target)
+    if (!isSelected || mayReachDns(pod, 'UDP', target) || isDecidedElsewhere(pod, 'Egress', target)) return false
+    // The missing dns rule is reported instead, and its fix also allows DNS.
+    return !policies.some(({ indexed }) => policiesWithoutDnsRule().has(indexed))
   })
 }
