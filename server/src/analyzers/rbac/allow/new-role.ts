@@ -26,7 +26,7 @@ export function buildNewRoleRemedy(
   const kind = namespace === '' ? 'ClusterRole' : 'Role'
   const subject = subjectOfUser(user)
   const [resource = ''] = rules.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? [])
-  const taken = takenNames(index)
+  const taken = listTakenNames(index)
   const name = pickUnusedName([subject.name, resource], candidate => taken.has(candidate))
   const header = (kind: string, more = {}): NewObject => ({
     apiVersion: `${RBAC_GROUP}/v1`,
@@ -44,7 +44,7 @@ export function buildNewRoleRemedy(
   }
 }
 
-const takenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
+export const listTakenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
   new Set([
     ...[...roles, ...bindings].map(({ model }) => model.metadata.name),
     ...bindings.map(({ model }) => model.roleRef.name),

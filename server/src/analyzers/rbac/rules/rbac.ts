@@ -6,6 +6,7 @@ import aggregationLabel from './aggregation-label.ts'
 import clusterScopedInRole from './cluster-scoped-in-role.ts'
 import deadUrl from './dead-url.ts'
 import defaultServiceAccount from './default-service-account.ts'
+import electionWithoutLeases from './election-without-leases.ts'
 import escalatingGrant from './escalating-grant/rule.ts'
 import grantedToEverybody from './granted-to-everybody.ts'
 import literalWildcard from './literal-wildcard.ts'
@@ -27,6 +28,7 @@ export const rbacRules: readonly Rule<RbacContext>[] = [
   withDeadEntryCaveat(clusterScopedInRole),
   withDeadEntryCaveat(deadUrl),
   defaultServiceAccount,
+  electionWithoutLeases,
   escalatingGrant,
   grantedToEverybody,
   literalWildcard,
