@@ -50,6 +50,10 @@ const REPORTED: Record<string, [documents: string[], message: RegExp]> = {
   'no role for a lock': [[ACCOUNT, grant(OLD_LOCK.replace('configmaps', 'pods')), pod()], /its namespace/],
   'a shared role': [[ACCOUNT, grant(OLD_LOCK, { subjects: `${BOT}, {kind: User, name: ann}` }), pod()], /bot/],
   'files without a namespace': [withOldLock().map(withoutNamespace), /its namespace/],
+  'a binding without a namespace, which lacks Leases': [
+    [...withOldLock(), withoutNamespace(grant(OLD_LOCK))],
+    /its namespace/,
+  ],
   'Leases in another namespace': [[ACCOUNT, grant(leases(), { namespace: 'lab' }), pod()], /its namespace/],
   'a flag for another namespace': [
     [ACCOUNT, grant(leases()), pod('args: [--leader-elect, --leader-election-namespace, lab]')],

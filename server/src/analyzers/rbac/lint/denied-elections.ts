@@ -14,7 +14,7 @@ import { indexDeployedRbac } from '../deployed-index.ts'
 import { authorize } from '../evaluate/decide.ts'
 import type { IndexedBinding, LocatedObject, ServiceAccount } from '../model.ts'
 import { RBAC_KINDS } from '../names.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
 
 /** What the lock of client-go needs. */
 export const LEASE_RULE = {
@@ -60,7 +60,7 @@ function findDenial(elections: WorkloadElection[], deployed: DeployedObjects): D
   const account = index.serviceAccounts.find(
     ({ namespace, model }) => userOfAccount(namespace, model.metadata.name) === user,
   )
-  if (!account || mayGetFurtherBindings(account, index)) return undefined
+  if (!account || mayGetLeasesWhenApplied(account, index)) return undefined
   const hasGap = [account.namespace, grantee.namespace].some(name => mayBeInGap(deployed.cluster, RBAC_KINDS, name))
   return hasGap ? undefined : { account, grantee, missingVerbs, elections }
 }
@@ -100,13 +100,16 @@ function areRolesKnown(grantee: Grantee): boolean {
   return isBound && index.possiblyBound(user, groups).length === 0 && listBindings(grantee).every(isKnown)
 }
 
-/** Whether a further binding may apply to the account, once kubectl has set the namespaces that the files omit. */
-function mayGetFurtherBindings({ model: account, namespace }: DeniedElection['account'], index: RbacIndex): boolean {
-  return index.bindings.some(binding =>
+/** Whether a further binding may grant Leases to the account, once kubectl has set the namespaces that the files omit. */
+function mayGetLeasesWhenApplied({ model: account, namespace }: DeniedElection['account'], index: RbacIndex): boolean {
+  const mayBindAccount = (binding: IndexedBinding): boolean =>
     binding.model.subjects.some(subject => {
       if (subject.kind !== 'ServiceAccount' || subject.name !== account.metadata.name) return false
       if (account.metadata.namespace === '') return (subject.namespace || binding.namespace) !== namespace
       return binding.model.kind === 'RoleBinding' && binding.model.metadata.namespace === '' && namespace !== 'default'
-    }),
-  )
+    })
+  return index.bindings.filter(mayBindAccount).map(index.roleOf).some(mayGrantLeases)
 }
+
+const mayGrantLeases = ({ complete, rules }: GrantedRole): boolean =>
+  !complete || rules.some(({ rule }) => rule.resources.includes('leases') || rule.resources.includes('*'))
