@@ -60,7 +60,7 @@ export interface Refactoring {
   title: string
   changes: readonly Change[]
   /** A new object to add after this one. */
-  beside?: { [key: string]: Json }
+  beside?: readonly { [key: string]: Json }[]
 }
 
 export interface Template {

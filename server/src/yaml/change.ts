@@ -41,8 +41,8 @@ export interface FixPlan {
   changes: readonly Change[]
   /** For an object in a string: changes of the document around it. */
   outer?: readonly Change[]
-  /** A new object to add after the current one. */
-  beside?: { [key: string]: Json }
+  /** New objects to add after the current one. */
+  beside?: readonly { [key: string]: Json }[]
   /** Edits of the document's own text, instead of changes, because template parts are not nodes. */
   edits?: readonly SpanEdit[]
 }

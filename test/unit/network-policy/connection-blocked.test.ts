@@ -225,11 +225,7 @@ describe('the fix', () => {
     ['adds a policy to a default deny', { policy: denyAll('Ingress') }, ['a new NetworkPolicy']],
     ['opens pods that admit no one', CLOSED, ['a new NetworkPolicy']],
     ['opens both ends', { further: denyAll('Egress') }, ['NetworkPolicy shop/db and a new NetworkPolicy']],
-    [
-      'adds one policy at a time',
-      { policy: denyAll('Ingress, Egress') },
-      ['a new NetworkPolicy (only ingress)', 'a new NetworkPolicy'],
-    ],
+    ['adds a policy for each end', { policy: denyAll('Ingress, Egress') }, ['two new NetworkPolicies']],
   ])('%s', (_, changes, places) => {
     let text = textWith(changes)
     for (const place of places) {

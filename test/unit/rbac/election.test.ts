@@ -115,3 +115,12 @@ describe('is silent', () => {
     assert.deepEqual(checkWith('app.yaml, "https://example.com/rbac.yaml"'), [])
   })
 })
+
+test('An unused patch of the workload does not hide its election', () => {
+  const problems = checkTexts({
+    'kustomization.yaml': 'resources: [app.yaml]',
+    'app.yaml': toText(withOldLock()),
+    'patch.yaml': pod('args: [--config=file]'),
+  })
+  assert.equal(problems.length, 1)
+})

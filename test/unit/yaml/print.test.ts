@@ -2,13 +2,13 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import type { Json } from '../../../server/src/yaml/change.ts'
-import { addDocumentAfter } from '../../../server/src/yaml/edit/new-document.ts'
+import { addDocumentsAfter } from '../../../server/src/yaml/edit/new-document.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
 import { runsOf } from '../../amount.ts'
 
 const printedAfter = (text: string, object: { [key: string]: Json }): string =>
-  addDocumentAfter(parseDocument(text), object)[0]?.newText.replace('---\n', '') ?? ''
+  addDocumentsAfter(parseDocument(text), [object])[0]?.newText.replace('---\n', '') ?? ''
 
 const MISREAD = ['no', 'y', 'On', '~', '0b1', '0o17', '017', '1_000', '1:30', '2001-01-01', '1e3', '<<', '=', '*', '']
 const PIECES = [...MISREAD, 'a', ' ', '\n', '\t', '"', "'", ':', '#', ',', '?', '-', '---', '\u0085', '\u2028', '\\']

@@ -11,7 +11,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import { isSameJson } from '../../yaml/edit/difference.ts'
 import { detectLineEnding } from '../../yaml/edit/lines.ts'
-import { addDocumentAfter } from '../../yaml/edit/new-document.ts'
+import { addDocumentsAfter } from '../../yaml/edit/new-document.ts'
 import { detectStyleAround } from '../../yaml/edit/style.ts'
 import { editsForChanges } from '../../yaml/edit.ts'
 import { fieldOf } from '../../yaml/fields.ts'
@@ -62,7 +62,7 @@ export function findPlacesForObjects(
       const isForeign = ({ metadata }: NewObject) =>
         'namespace' in metadata && metadata.namespace !== readObjectName(object).namespace
       if (isOpen && (written as NewObject[]).some(isForeign)) return []
-      const edits = written.flatMap(value => addDocumentAfter(object.document, value))
+      const edits = addDocumentsAfter(object.document, written)
       return placeEditsInFile(object.uri, findDocumentOffset(object, object, snapshot), edits)
     })
   const inNewFile = overlays.length > 0 ? inOverlays : [[newFile(placed, first.uri, first, snapshot)]]

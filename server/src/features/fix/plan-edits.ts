@@ -2,7 +2,7 @@ import type { TextEdit } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Change, FixPlan } from '../../yaml/change.ts'
 import { keepComments } from '../../yaml/edit/keep-comments.ts'
-import { addDocumentAfter } from '../../yaml/edit/new-document.ts'
+import { addDocumentsAfter } from '../../yaml/edit/new-document.ts'
 import { editsForChanges } from '../../yaml/edit.ts'
 import { toHostFileEdits } from '../../yaml/embedded.ts'
 
@@ -21,8 +21,8 @@ export function planEdits(object: KubernetesObject, plan: Pick<FixPlan, 'changes
 }
 
 /**
- * The text edits for a fix in the object's own file. `beside` is a new object, which goes into the next list item or
- * the next document. Returns none if a part of the fix cannot be written.
+ * The text edits for a fix in the object's own file. `beside` are new objects, which go into the next list items or
+ * the next documents. Returns none if a part of the fix cannot be written.
  */
 function editObjectFile(
   object: KubernetesObject,
@@ -37,13 +37,13 @@ function editObjectFile(
   if (!beside) return toHostFileEdits(object, editsOf(changes))
   const index = path.at(-1)
   if (typeof index === 'number') {
-    const behind = { op: 'append' as const, path: path.slice(0, -1), index: index + 1, value: beside }
-    return toHostFileEdits(object, editsOf([...changes, behind]))
+    const behind = beside.map(value => ({ op: 'append' as const, path: path.slice(0, -1), index: index + 1, value }))
+    return toHostFileEdits(object, editsOf([...changes, ...behind]))
   }
   // The object is embedded in another one, which cannot contain a second one.
   if (path.length > 0) return []
   const innerEdits = editsOf(changes)
-  const behind = addDocumentAfter(document, beside)
+  const behind = addDocumentsAfter(document, beside)
   return behind.length === 0 || (innerEdits.length === 0 && changes.length > 0)
     ? []
     : toHostFileEdits(object, [...innerEdits, ...behind])

@@ -8,18 +8,18 @@ import { insertion, type SpanEdit } from './span-edit.ts'
 import { detectStyleAround } from './style.ts'
 
 /**
- * Adds a value as a new document after this one, in the same style. No edits if the text can only have one document, or
+ * Adds values as new documents after this one, in the same style. No edits if the text can only have one document, or
  * cannot be read.
  */
-export function addDocumentAfter(document: YamlDocument, value: { [key: string]: Json }): SpanEdit[] {
+export function addDocumentsAfter(document: YamlDocument, values: readonly { [key: string]: Json }[]): SpanEdit[] {
   const { text, root, format, problems, unread, guessedFrom } = document
   const isCertain = problems.length === 0 && !unread && guessedFrom === undefined
   if (format === 'json' || !isCertain || !isCollection(root)) return []
-  if (hasPlaceholder(JSON.stringify(value))) return []
+  if (hasPlaceholder(JSON.stringify(values))) return []
   const style = detectStyleAround(document, root, '', [])
-  const lines = printObject(value, style, root.flow)
+  const lines = values.flatMap(value => ['---', ...printObject(value, style, root.flow)])
   const eol = detectLineEnding(text)
   const isEnded = /[\r\n]$/.test(text)
-  const body = ['---', ...lines].join(eol)
+  const body = lines.join(eol)
   return [insertion(text.length, isEnded ? body + eol : eol + body)]
 }

@@ -79,12 +79,14 @@ function addCiliumPolicyFix({ policy, index }: PolicyContext): FixPlan {
   return {
     title: 'Add a CiliumNetworkPolicy with a dns rule (toFQDNs then allows connections)',
     changes: [],
-    beside: {
-      apiVersion: 'cilium.io/v2',
-      kind: 'CiliumNetworkPolicy',
-      metadata: { name: pickUnusedName([policyName, 'lookups'], isTaken), ...(namespace !== '' && { namespace }) },
-      spec: { endpointSelector: copySelector(policy.podSelector), egress: [LOOKUP_RULE] },
-    },
+    beside: [
+      {
+        apiVersion: 'cilium.io/v2',
+        kind: 'CiliumNetworkPolicy',
+        metadata: { name: pickUnusedName([policyName, 'lookups'], isTaken), ...(namespace !== '' && { namespace }) },
+        spec: { endpointSelector: copySelector(policy.podSelector), egress: [LOOKUP_RULE] },
+      },
+    ],
   }
 }
 

@@ -65,12 +65,14 @@ function defaultDenyRefactoring(target: PolicyContext, context: CheckContext): R
     {
       title: `Add ${name}: block all other ${traffic} in the namespace`,
       changes: [],
-      beside: {
-        apiVersion: 'networking.k8s.io/v1',
-        kind: 'NetworkPolicy',
-        metadata: { name, ...(namespace !== '' && { namespace }) },
-        spec: { podSelector: {}, policyTypes },
-      },
+      beside: [
+        {
+          apiVersion: 'networking.k8s.io/v1',
+          kind: 'NetworkPolicy',
+          metadata: { name, ...(namespace !== '' && { namespace }) },
+          spec: { podSelector: {}, policyTypes },
+        },
+      ],
     },
   ]
 }

@@ -24,7 +24,9 @@ export function defaultDenyFixes(host: Host, gaps: readonly Direction[], lookup:
   const fix = (what: string, spec: Record<string, Json>): FixPlan => ({
     title: `Add a default deny ${what} (blocks what no policy allows)`,
     changes: [],
-    beside: { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec: { podSelector: {}, ...spec } },
+    beside: [
+      { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec: { podSelector: {}, ...spec } },
+    ],
   })
   return [
     fix('that allows DNS', { policyTypes: [...DIRECTIONS], egress: [buildDnsRuleNextTo(host.object)] }),

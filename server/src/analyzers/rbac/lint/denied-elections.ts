@@ -38,7 +38,8 @@ export interface DeniedElection {
 
 /** Lists each account once for each namespace of its Leases. It is for `deployed.memo`. */
 export function listDeniedElections(deployed: DeployedObjects): DeniedElection[] {
-  const elections = deployed.cluster.workloads
+  // A patch that its kustomization does not use has the name of the workload, and must not replace it.
+  const elections = deployed.cluster.writtenWorkloads
     .filter(({ object }) => isFinalObject(object))
     .flatMap(workload => readElections(workload).map(election => ({ ...election, workload })))
     .filter(({ namespace }) => isDns1123Label(namespace))

@@ -113,7 +113,7 @@ function listFixes(denied: DeniedElection, role: IndexedRole | undefined): FixPl
   return [addRoleFix(denied), { title: `${title} (also in other namespaces)`, changes }]
 }
 
-/** Adds a Role and its binding. They are in a List, because a fix adds one document. */
+/** Adds a Role and its binding. */
 function addRoleFix({ account, grantee, missingVerbs }: DeniedElection): FixPlan {
   const { name: accountName, namespace: writtenNamespace } = account.model.metadata
   const takenNames = listTakenNames(grantee.index)
@@ -134,6 +134,6 @@ function addRoleFix({ account, grantee, missingVerbs }: DeniedElection): FixPlan
   return {
     title: `Grant ${listAnd(missingVerbs)} on Leases (new Role)`,
     changes: [],
-    beside: { apiVersion: 'v1', kind: 'List', items: [role, binding] },
+    beside: [role, binding],
   }
 }

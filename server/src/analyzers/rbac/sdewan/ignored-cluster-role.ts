@@ -52,7 +52,7 @@ function copyFix(
 ): FixPlan[] {
   const { model } = role
   if (model.incomplete || model.kind !== 'ClusterRole' || model.aggregationRule) return []
-  const beside: { [key: string]: Json } = {
+  const newRole: { [key: string]: Json } = {
     apiVersion: `${RBAC_GROUP}/v1`,
     kind: 'Role',
     metadata: {
@@ -63,7 +63,9 @@ function copyFix(
     rules: (nodeToValue(deref(fieldOf(role.object.root, 'rules')?.value)) ?? []) as Json,
   }
   const changes: Change[] = [{ op: 'set', path: [...path, 'roleRef', 'kind'], value: 'Role' }]
-  return [{ title: `Create and bind Role ${roleRef.name} with the annotation`, preferred: true, changes, beside }]
+  return [
+    { title: `Create and bind Role ${roleRef.name} with the annotation`, preferred: true, changes, beside: [newRole] },
+  ]
 }
 
 /** The rules then apply in all namespaces, and service accounts need an explicit namespace. */

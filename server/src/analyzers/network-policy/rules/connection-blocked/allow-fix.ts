@@ -1,4 +1,4 @@
-/** The edits of "allow" as a quick fix, which can change one policy and add another one after it. */
+/** The edits of "allow" as a quick fix, which can change one policy and add others after it. */
 
 import { isSameObject } from '../../../../objects/object.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
@@ -18,16 +18,15 @@ export function planAllowFixes(connection: BlockedConnection, denial: Denial, ta
   const { from, to, port, denials } = connection
   if (from.labels.size === 0 || to.labels.size === 0) return []
   const editsOfAllEnds = denials.flatMap(({ side }) => findSideEdit(connection, side, target) ?? [])
-  const isComplete =
-    denials.length === 1 || (from.namespace === to.namespace && listNewPolicies(editsOfAllEnds).length <= 1)
+  const isComplete = denials.length === 1 || from.namespace === to.namespace
   const edits = isComplete ? editsOfAllEnds : [findSideEdit(connection, denial.side, target) ?? []].flat()
   const ends = { from: toCautiousEndpoint(from, target), to: toCautiousEndpoint(to, target), ports: [port] }
-  const [newPolicy] = listNewPolicies(edits)
+  const newPolicies = listNewPolicies(edits).map(newPolicy => placeLikePolicy(newPolicy, target))
   return [
     {
       title: `${formatRemedyTitle(ends, edits)}${isComplete ? '' : ` (only ${denial.side})`}`,
       changes: edits.flatMap(({ edit }) => ('changes' in edit ? edit.changes : [])),
-      ...(newPolicy && { beside: placeLikePolicy(newPolicy, target) }),
+      ...(newPolicies.length > 0 && { beside: newPolicies }),
     },
   ]
 }
