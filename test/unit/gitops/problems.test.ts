@@ -53,3 +53,29 @@ test('An application that is switched off does not have what its kustomization l
     }).includes('netpol/caller-blocked')
   assert.deepEqual(['service.yaml', ''].map(isReported), [true, false])
 })
+
+test('kustomize accepts a cluster-wide custom resource twice if it moves the copies to different namespaces', () => {
+  const gapsWith = (namespace: string) =>
+    open({
+      'kustomization.yaml': 'resources: [a, b]',
+      'a/kustomization.yaml': '{resources: [../base], namespace: a}',
+      'b/kustomization.yaml': `{resources: [../base], namespace: ${namespace}}`,
+      'base/kustomization.yaml': 'resources: [all.yaml]',
+      'base/all.yaml': object('cilium.io/v2', 'CiliumClusterwideNetworkPolicy', 'all', 'spec: {endpointSelector: {}}'),
+    })
+      .deployments()
+      .flatMap(({ gaps }) => gaps).length
+  assert.deepEqual(['b', 'a'].map(gapsWith), [0, 1])
+})
+
+test('An entry point does not lack what another one has that can share its cluster', () => {
+  const DNS = policy('dns', 'egress: [{}]')
+  const isReported = (platform: string) =>
+    rulesIn({
+      'apps/app.yaml': argo('shop', 'path: shop'),
+      'platform/app.yaml': argo('base', 'path: base'),
+      'shop/all.yaml': join(pod('web'), TO_PODS),
+      'base/all.yaml': platform,
+    }).includes('netpol/dns-blocked')
+  assert.deepEqual([DNS, join(DNS, pod('web'))].map(isReported), [false, true])
+})

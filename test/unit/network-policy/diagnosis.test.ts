@@ -59,6 +59,10 @@ describe('A policy that misses its namesake', () => {
     assert.deepEqual(warningsOf(LEDGER, GAP, policy('guard', 'app: ledger')), [])
   })
 
+  test('is not about a patch', () => {
+    assert.deepEqual(warningsOf(deployment('ledger', ''), policy('ledger', 'app: ledger')), [])
+  })
+
   test('can select a label that a controller adds', () => {
     assert.deepEqual(warningsOf(LEDGER, policy('ledger', 'job-name: ledger')), [])
   })
@@ -159,7 +163,12 @@ describe('A port that the pods do not have', () => {
 
 describe('The reason of a denial', () => {
   const reasonOf = (rules: string) => {
-    const objects = [...['pilot', 'clerk', 'ledger'].map(name => deployment(name)), policy('out', 'app: pilot', rules)]
+    const objects = [
+      deployment('pilot'),
+      deployment('clerk'),
+      deployment('ledger', 'app: ledger', ', ports: [{containerPort: 9000}]'),
+      policy('out', 'app: pilot', rules),
+    ]
     return open({ 'all.yaml': join(...objects) }).explain('shop/pilot -> shop/ledger 7140')[0]?.reason ?? ''
   }
   const DNS = '{ports: [{port: 53, protocol: UDP}, {port: 53}]}'
@@ -173,6 +182,7 @@ describe('The reason of a denial', () => {
       /^Egress rule 2/,
     ],
     ['prefers a peer without pods to a sound one', [to('clerk', 7140), to('books', 7140)], /^Egress rule 2/],
+    ['prefers a port that the pods lack', [to('ledger', 9000), to('ledger', 80)], /^Egress rule 2/],
     ['prefers a typo to a further port', [to('ledger', 80), to('legder', 7140)], /^Egress rule 2/],
   ])('%s', (_, rules, expected) => assert.match(reasonOf(`egress: [${rules.join()}]`), expected))
 })

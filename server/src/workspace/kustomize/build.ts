@@ -11,6 +11,7 @@ import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import { IN_ALL_NAMESPACES, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
+import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { identifyInCluster } from '../choice/conflicts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
 import type { Project } from '../project.ts'
@@ -138,9 +139,8 @@ function findFailures(
 ): Gap[] {
   const missing = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, kustomization.folder)
   const applied = after.filter(({ optional }) => optional === undefined)
-  const repeated = [...groupBy(applied, ({ object }) => object.memo(identifyInCluster))].flatMap(
-    ([identity, [first, second]]) =>
-      identity !== undefined && first && second ? `${first.object.kind} ${readObjectName(first.object).name}` : [],
+  const repeated = [...groupBy(applied, identifyInBuild)].flatMap(([identity, [first, second]]) =>
+    identity !== undefined && first && second ? `${first.object.kind} ${readObjectName(first.object).name}` : [],
   )
   const causes = [
     ...(missing === undefined ? [] : [`a patch is for ${missing}, which it does not have`]),
@@ -150,6 +150,12 @@ function findFailures(
   return causes
     .slice(0, 1)
     .map(cause => createGapForSource(`${title}, which kustomize rejects (${cause})`, { type: 'failure' }))
+}
+
+/** kustomize does not know the scope of a custom resource, so copies that it moves to different namespaces are not the same. */
+function identifyInBuild({ object, namespace }: Resource): string | undefined {
+  const identity = object.memo(identifyInCluster)
+  return identity && CLUSTER_WIDE_KINDS.includes(object.kind ?? '') ? `${identity} ${namespace}` : identity
 }
 
 /** The search of the text spares a walk through most objects, which have no word such as "yes" or "off". */

@@ -60,7 +60,7 @@ export function findMissedNamesake(target: PolicyInCluster): Workload | undefine
   const namespace = namespaceOfPolicy(policy)
   if (hasUnknownChanges(object) || !hasValidLabels(podSelector)) return undefined
   if (!matchesNoWorkload(podSelector, [namespace], target)) return undefined
-  const workloads = cluster.workloadsIn(namespace)
+  const workloads = cluster.workloadsIn(namespace).filter(workload => !isFragment(workload))
   const isOpen = (workload: Workload) => !hasUnknownChanges(workload.object) && !hasPolicyOfItsOwn(workload, target)
   const withSameName = workloads.filter(workload => workload.name === metadata.name)
   // A gap may have the pods, unless the policy comes with a workload of its name.
@@ -68,6 +68,10 @@ export function findMissedNamesake(target: PolicyInCluster): Workload | undefine
     return withSameName.find(workload => areTogether(object, workload.object) && isOpen(workload))
   return withSameName.find(isOpen) ?? workloads.find(workload => asksForName(podSelector, workload) && isOpen(workload))
 }
+
+/** Other workloads need labels for their own selector. Without any, they are patches, which kube-apiserver would reject. */
+const isFragment = ({ kind, labels }: Workload): boolean =>
+  labels.size === 0 && !['Pod', 'Job', 'CronJob'].includes(kind)
 
 /** An invalid label is an error of its own. */
 const hasValidLabels = ({ matchLabels }: LabelSelector): boolean =>

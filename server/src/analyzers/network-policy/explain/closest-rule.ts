@@ -1,10 +1,13 @@
 /** Which of the rules that do not match needs the smallest repair. The reason of a denial names it. */
+
 import { editDistance } from '../../../kubernetes/nearest.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { findRuleCorrection } from '../diagnosis/corrections.ts'
 import { findLabelTypo } from '../diagnosis/label-typo.ts'
 import { isPeerWithoutPods } from '../diagnosis/peer.ts'
 import { isDnsPort } from '../dns.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import { opensPort } from '../evaluate/ports.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import type { PolicyInCluster } from '../pod-policies.ts'
 import type { NetworkPolicyRuleResult, PeerResult, PlacedRule, SideResult } from './results.ts'
@@ -16,6 +19,8 @@ const REPAIRS = [
   'correction',
   /** A label or port is similar to that of the request. */
   'slip',
+  /** It names the peer, and a port that the destination does not declare. */
+  'unused port',
   /** It has the port, and a peer lacks one condition. */
   'near peer',
   /** It has the port, and a peer that matches no pod. */
@@ -71,7 +76,7 @@ function chooseRepair(placed: PlacedRule, side: SideResult): Pick<ClosestRule, '
   const { evaluation } = placed
   const { policy, object } = placed.policy.indexed
   const target = { ...side.context, policy, object }
-  const destination = side.side === 'egress' ? side.otherEnd : side.subject
+  const destination = destinationOfSide(side)
   const isPortMissing = evaluation.portMatches === false
   const nearPeer = isPortMissing ? undefined : findNearPeer(evaluation, side)
   const correction =
@@ -83,12 +88,23 @@ function chooseRepair(placed: PlacedRule, side: SideResult): Pick<ClosestRule, '
   return { repair, nearPeer }
 }
 
-function classifyPortRepair({ rule }: NetworkPolicyRuleResult, { side, port }: SideResult): Repair {
+function classifyPortRepair({ rule }: NetworkPolicyRuleResult, evaluated: SideResult): Repair {
+  const { side, port } = evaluated
   const isSimilar = (written: number | string | undefined) =>
     typeof written === 'number' && editDistance(`${written}`, `${port.port}`, 1) !== undefined
   if (rule.ports.some(written => isSimilar(written.port))) return 'slip'
-  return side === 'egress' && namesItsPeers(rule) ? 'port of the destination' : 'further port'
+  if (!namesItsPeers(rule)) return 'further port'
+  if (hasOnlyUndeclaredPorts(rule, destinationOfSide(evaluated))) return 'unused port'
+  return side === 'egress' ? 'port of the destination' : 'further port'
 }
+
+const destinationOfSide = ({ side, subject, otherEnd }: SideResult): Endpoint =>
+  side === 'egress' ? otherEnd : subject
+
+const hasOnlyUndeclaredPorts = (rule: NetworkPolicyRule, destination: Endpoint): boolean =>
+  destination.type === 'pod' &&
+  destination.ports.length > 0 &&
+  !destination.ports.some(({ protocol, port }) => opensPort(rule, protocol, port, destination))
 
 const namesItsPeers = ({ peers }: NetworkPolicyRule): boolean =>
   peers.length > 0 && peers.every(({ podSelector, target }) => target ?? (podSelector && !selectsAll(podSelector)))
