@@ -13,7 +13,6 @@ import type { YamlDocument } from '../yaml/document.ts'
 import { isChart, isFileOfChart, type ReleaseChoice, toReleaseChoice } from './charts/chart-deployment.ts'
 import { type CheckedRelease, listCheckedReleases } from './charts/checked-release.ts'
 import { isAsWritten } from './choice/chosen-cluster.ts'
-import { createRepetitionTest } from './choice/conflicts.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployment.ts'
 import { isEntryPoint, isSwitchedOn } from './deployment.ts'
@@ -148,7 +147,7 @@ function createClusterFinder(snapshot: Snapshot): (deployment: Deployment) => De
   })
   function* listWidest(deployment: Deployment, companions: readonly Deployment[], choice: ReleaseChoice) {
     // An entry point has its charts. What none reaches can still be applied to any of their clusters.
-    if (entryPoints.includes(deployment)) return [...companions, ...listFellowEntryPoints(deployment, entryPoints)]
+    if (entryPoints.includes(deployment)) return companions
     if (entryPoints.length > 0) return [...entryPoints, ...companions]
     if (isChart(deployment)) return [...built, deployment]
     const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, choice))).flat()
@@ -171,13 +170,6 @@ function createClusterFinder(snapshot: Snapshot): (deployment: Deployment) => De
       },
     }
   })
-}
-
-/** The entry points that can be in the cluster of this one, such as one for the platform next to one for its applications. */
-function listFellowEntryPoints(entryPoint: Deployment, entryPoints: readonly Deployment[]): Deployment[] {
-  if (entryPoint.isCluster) return []
-  const isAlternative = createRepetitionTest([entryPoint])
-  return entryPoints.filter(fellow => fellow !== entryPoint && !fellow.isCluster && !isAlternative(fellow))
 }
 
 /**

@@ -67,15 +67,3 @@ test('kustomize accepts a cluster-wide custom resource twice if it moves the cop
       .flatMap(({ gaps }) => gaps).length
   assert.deepEqual(['b', 'a'].map(gapsWith), [0, 1])
 })
-
-test('An entry point does not lack what another one has that can share its cluster', () => {
-  const DNS = policy('dns', 'egress: [{}]')
-  const isReported = (platform: string) =>
-    rulesIn({
-      'apps/app.yaml': argo('shop', 'path: shop'),
-      'platform/app.yaml': argo('base', 'path: base'),
-      'shop/all.yaml': join(pod('web'), TO_PODS),
-      'base/all.yaml': platform,
-    }).includes('netpol/dns-blocked')
-  assert.deepEqual([DNS, join(DNS, pod('web'))].map(isReported), [false, true])
-})

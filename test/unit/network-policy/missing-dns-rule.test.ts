@@ -81,4 +81,7 @@ test('with a gap, it is only reported at a rule for port 53', () => {
     checkTexts({ 'app.yaml': toText(documents), 'kustomization.yaml': kustomization }).map(({ path }) => path)
   assert.deepEqual(pathsWithGap([WEB, PAY]), [])
   assert.deepEqual(pathsWithGap([WEB, PAY, SHARED_PORT]), [AT_PORT])
+  const withOwnPort = cilium('pay', `${TO_NAME}, ${toPorts(UDP_53)}`, { labels: 'app: web' })
+  const [problem] = checkTexts({ 'app.yaml': toText([WEB, withOwnPort]), 'kustomization.yaml': kustomization })
+  assert.equal(problem?.severity, 'information')
 })

@@ -1,4 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
+import { CILIUM_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { isFinalObject } from '../../../objects/object.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import type { Change, FixPlan, Json } from '../../../yaml/change.ts'
@@ -36,7 +38,12 @@ export default defineCheck<PolicyContext>()({
         at: atNames(names.rule),
         message: `toFQDNs of ${names.indexed.title}`,
       }))
-      report('port', atValue(rule.ports.find(isForDns)?.path ?? rule.path), { policies }, { related, fixes })
+      // A rule that serves only its own policy does not show that the cluster has no shared one.
+      const isDoubtful =
+        sameCause.every(({ names }) => names.indexed === first.indexed) &&
+        mayBeInGap(target.cluster, CILIUM_KINDS.kinds)
+      const extra = { related, fixes, ...(isDoubtful && { severity: 'information' as const }) }
+      report('port', atValue(rule.ports.find(isForDns)?.path ?? rule.path), { policies }, extra)
     }
   },
 })
