@@ -1,4 +1,4 @@
-import type { PermissionChange } from '../api/diff.ts'
+import type { ConnectionChange, PermissionChange } from '../api/diff.ts'
 import type { GrantedRule, Request } from '../api/request.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Change, Json } from '../yaml/change.ts'
@@ -8,7 +8,7 @@ export interface Obstacle {
   /** It stays the same until the obstacle is removed. */
   key: string
   requests: readonly Request[]
-  /** The shortest first. They are only candidates: each is tried before it is offered. */
+  /** The shortest first. Each is verified before it is offered. */
   remedies: readonly Remedy[]
   /** If there is no remedy, or none passes: why, as a sentence without its period. */
   reason?: string | undefined
@@ -25,10 +25,19 @@ export interface Remedy {
    * order. They are left out if the user asks for an exact edit.
    */
   isUsual?: boolean
+  /** It replaces a part that `check` warns about. It comes before all others, unless the user asks for an exact edit. */
+  correction?: Correction
+  /** What else the user can do, as a sentence. */
+  advice?: string | undefined
   /** What the requested permission allows, after "can", if it is in the table of escalations. */
   danger?: string | undefined
   /** Whether the title already says this, so that it is not a side effect. */
   isStated?(change: PermissionChange): boolean
+}
+
+export interface Correction {
+  /** Whether some ports may close, because no known pod uses them. */
+  mayClose(change: ConnectionChange): boolean
 }
 
 /** An edit of built objects. It does not know the files that they are built from. */
@@ -39,6 +48,8 @@ export interface ChangedObject {
   changes: readonly Change[]
   /** For a role: what the changes grant. If the role is generated, its markers get the same. */
   addedRules?: readonly GrantedRule[]
+  /** For a new rule of a policy: its peers. A chart may have a list of peers for its port. */
+  addedPeers?: readonly Json[]
 }
 
 /** The object that an edit changes, or the neighbors of new ones. */

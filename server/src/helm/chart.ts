@@ -12,6 +12,8 @@ export interface Chart {
   isLibrary: boolean
   /** The folders of the charts that it takes in, at any depth, from charts/ or with file://. Borrowed ones are not listed. */
   subchartFolders: readonly string[]
+  /** Those of them that are unpacked copies of a chart from a server. The others are written in these files. */
+  vendoredFolders: readonly string[]
   /** The names and aliases of its dependencies, at any depth. */
   dependencies: readonly string[]
   /** The dependencies that it lacks and that can be downloaded, also those that its values switch off. */
@@ -41,6 +43,7 @@ export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefi
     subchartFolders: [
       ...new Set(subcharts.flatMap(chart => (chart.isBorrowed || chart.isArchived ? [] : chart.folder))),
     ],
+    vendoredFolders: charts.flatMap(listVendoredSubcharts).map(chart => chart.folder),
     dependencies: [...new Set(names)],
     missingSources: charts.flatMap(({ missing }) => [...missing.values()].flatMap(({ remote }) => remote ?? [])),
     files: [...loader.read],
@@ -48,6 +51,14 @@ export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefi
     budget: files.budget,
   }
 }
+
+const listVendoredSubcharts = ({ subcharts, dependencies }: LoadedChart): LoadedChart[] =>
+  subcharts.filter(
+    ({ name, isBorrowed, isArchived }) =>
+      !isBorrowed &&
+      !isArchived &&
+      dependencies.some(dependency => dependency.name === name && !/^(?:file:\/\/|$)/.test(dependency.repository)),
+  )
 
 /** Never throws. */
 export const renderChart = (chart: Chart, release: Release): Task<Rendering> =>

@@ -13,6 +13,7 @@ import { coverStatements } from './cover.ts'
 import { attemptWithBudget, createRenderBudget, RenderError } from './failure.ts'
 import { toJson } from './format.ts'
 import { collectDefinitions, hasRenderedContent, planRendering, runTemplate } from './plan.ts'
+import { countInOutput, listRenamedItems } from './printed-items.ts'
 import { applySetArgument } from './read-values.ts'
 import { attemptWithinRepository } from './repository-budget.ts'
 import type { Statement } from './template/parse.ts'
@@ -113,7 +114,10 @@ function appendTo(keys: readonly string[], addedItems: readonly Json[], current:
   return { keys, value: [...(Array.isArray(present) ? present : []), ...addedItems], addedItems }
 }
 
-/** Each list whose items the templates print, with these items added. `switches` are set before. */
+/**
+ * Each list from which the templates print these items, with them added. `switches` are set before. A template can read an
+ * item by keys of its own, such as "peers" for "from", so the added items have the keys that it reads.
+ */
 export function* findListValues(
   search: ValueSearch,
   items: readonly Json[],
@@ -121,20 +125,44 @@ export function* findListValues(
 ): Task<ValueChange[]> {
   const start = readTemplates(search, switches)
   if (!start) return []
-  const outputWith = (keys: readonly string[], added: readonly Json[]) =>
-    readTemplates(search, [...switches, appendTo(keys, added, start.values)])?.output
+  const countsBefore = countInOutput(start.output, items)
+  const printsItems = (change: ValueChange, onRead?: OnRead) => {
+    const output = readTemplates(search, [...switches, change], onRead)?.output ?? start.output
+    return output !== start.output && countInOutput(output, items).every((count, i) => count > (countsBefore[i] ?? 0))
+  }
   return yield* flatMapTask(start.possibleLists, path => {
     const { keys } = changeOf(`${path}=true`, undefined)
-    const output = outputWith(keys, items)
-    // A condition only asks whether there are items, so it prints the same for more of them.
-    const isPrinted =
-      output !== undefined && output !== start.output && output !== outputWith(keys, [...items, ...items])
-    return isPrinted ? [appendTo(keys, items, start.values)] : []
+    const { onRead, missingKeys } = watchItemReads(items)
+    if (printsItems(appendTo(keys, items, start.values), onRead)) return [appendTo(keys, items, start.values)]
+    const variants = listRenamedItems(items, missingKeys).map(renamed => appendTo(keys, renamed, start.values))
+    return variants.filter(change => printsItems(change)).slice(0, 1)
   })
 }
 
+type OnRead = (dict: Dict, key: string) => void
+
+/** Collects the keys that a template looks up in these items, and does not find. */
+function watchItemReads(items: readonly Json[]): { onRead: OnRead; missingKeys: ReadonlySet<string> } {
+  const shapes = new Set(
+    items.map(item =>
+      Object.keys(item ?? {})
+        .sort()
+        .join(),
+    ),
+  )
+  const missingKeys = new Set<string>()
+  const onRead = (dict: Dict, key: string) => {
+    if (!dict.has(key) && shapes.has([...dict.keys()].sort().join())) missingKeys.add(key)
+  }
+  return { onRead, missingKeys }
+}
+
 /** undefined if a template fails. `possibleLists` are the paths of the lists and missing values that were read. */
-function readTemplates({ chart, release, templates }: ValueSearch, changes: readonly ValueChange[]) {
+function readTemplates(
+  { chart, release, templates }: ValueSearch,
+  changes: readonly ValueChange[],
+  alsoOnRead?: OnRead,
+) {
   const layer = { root: parseDocument(JSON.stringify(nestValues(changes))).root as Node, originOf: () => undefined }
   const result = attemptWithinRepository(chart.budget, createRenderBudget(), () => {
     const plan = planRendering(chart.loaded, { ...release, values: [...release.values, layer] })
@@ -145,12 +173,13 @@ function readTemplates({ chart, release, templates }: ValueSearch, changes: read
     ]
     const possibleLists = new Set<string>()
     const onRead = (dict: Dict, key: string) => {
+      alsoOnRead?.(dict, key)
       const value = dict.get(key)?.value ?? null
       if (prefixes.has(dict) && (value === null || isList(value)))
         possibleLists.add(prefixes.get(dict) + escapeSetKey(key))
     }
     const planned = plan.templates.filter(({ file }) => templates.has(file))
-    const output = planned.map(template => runTemplate(template, definitions, onRead).text).join('\n')
+    const output = planned.map(template => runTemplate(template, definitions, onRead).text).join('\n---\n')
     return { values, possibleLists, output }
   })
   return result instanceof RenderError ? undefined : result

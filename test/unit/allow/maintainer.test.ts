@@ -178,14 +178,16 @@ describe('the values of a chart', () => {
     assert.match(written[uri] ?? '', expected)
   })
 
-  it('switch a role on together with its list', () => {
+  it('switch a role on together with its list, but not first if the role has further rules', () => {
     const template = when('.Values.nodes', `${role(MORE)}${clusterBinding('web')}`)
     const files = {
       ...chart(template),
       'chart/templates/account.yaml': ACCOUNT,
       'apps/web.yaml': application('      valuesObject: { token: a }'),
     }
-    assert.match(allow(files, NODES).titles[0] ?? '', /with nodes and more\.rules in apps\/web\.yaml/)
+    const [first, ...others] = allow(files, NODES).titles
+    assert.equal(first, 'Grant get on nodes to shop/web (new ClusterRole)')
+    assert.match(others.join(), /with nodes and more\.rules in apps\/web\.yaml\. It also allows get on pods/)
   })
 
   it('are not an edit if they break the policy that denies', () => {

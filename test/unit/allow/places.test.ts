@@ -133,9 +133,10 @@ describe('in a chart', () => {
     )
   })
 
-  it('does not edit a dependency', () => {
+  it('does not edit the unpacked copy of a dependency', () => {
     const files = {
-      'chart/Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n',
+      'chart/Chart.yaml':
+        'apiVersion: v2\nname: site\nversion: 1.0.0\ndependencies: [{name: blog, version: 1.0.0, repository: "https://example.com"}]\n',
       ...chart(withRules(PODS), '', 'chart/charts/blog'),
     }
     assert.deepEqual(firstEdit(files, LIST_JOBS, helm), { texts: {}, paths: [], isPrinted: true })

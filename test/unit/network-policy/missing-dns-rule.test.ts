@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { check, type Problem } from '../../../server/src/index.ts'
 import { applyFixes } from '../../fixture.ts'
+import { helmRelease } from '../gitops/files.ts'
 
 const WEB = 'apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: shop, labels: {app: web}}'
 const TO_NAME = '{toFQDNs: [{matchName: pay.example.com}]}'
@@ -82,6 +83,6 @@ test('with a gap, it is only reported at a rule for port 53', () => {
   assert.deepEqual(pathsWithGap([WEB, PAY]), [])
   assert.deepEqual(pathsWithGap([WEB, PAY, SHARED_PORT]), [AT_PORT])
   const withOwnPort = cilium('pay', `${TO_NAME}, ${toPorts(UDP_53)}`, { labels: 'app: web' })
-  const [problem] = checkTexts({ 'app.yaml': toText([WEB, withOwnPort]), 'kustomization.yaml': kustomization })
+  const [problem] = checkText(toText([WEB, withOwnPort, helmRelease('other', 'shop', 'other')]))
   assert.equal(problem?.severity, 'information')
 })

@@ -13,3 +13,10 @@ export const SUBJECT_WORDS: Readonly<Record<string, string>> = {
 }
 
 export const SUBJECT_KINDS: readonly string[] = ['ServiceAccount', 'User', 'Group']
+
+/** What the lock of client-go needs. */
+export const LEASE_RULE = {
+  apiGroups: ['coordination.k8s.io'],
+  resources: ['leases'],
+  verbs: ['get', 'create', 'update'],
+}

@@ -1,6 +1,6 @@
 /**
- * The edits that allow requests, the most natural one first. An analyzer proposes remedies for what denies.
- * Each is applied to a snapshot, asked again, and compared with the files as they are.
+ * The edits that allow requests, the most natural one first. An analyzer has remedies for what denies. Written into the
+ * files, each is a proposed edit. Asked again, and compared with the files as they are, it becomes a verified edit.
  */
 
 import type { Allowance, AllowEdit, AllowOptions } from '../../api/allow.ts'
@@ -10,14 +10,15 @@ import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
 import { renewBudget, type Snapshot, snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { readRequestInput } from '../query/explain.ts'
-import { createFirstAttempt, type ProvedAttempt } from './attempt.ts'
 import { describeEdit } from './describe.ts'
 import { logLess, NOT_DENIED, wasAuthorized } from './log-less.ts'
 import { adviseAfterEdit, listAssumptions } from './notes.ts'
 import { createOriginFinder, explainRefusal } from './pasted-text.ts'
 import { type Copy, findDenyingCopies, groupIntoQuestions, type Question } from './question.ts'
-import { countOpenings, type Search } from './remove-obstacle.ts'
+import { countOpenings } from './rank.ts'
 import { searchEdits, verdictUnlessAllowed } from './search.ts'
+import type { Search, VerifiedEdit } from './verified-edit.ts'
+import { createEmptyEdit } from './verified-edit.ts'
 
 interface AllowSettings extends AllowOptions {
   /** The requests are the lines of a file or a pipe. */
@@ -51,7 +52,7 @@ export function* allowRequests(
     else refused.push({ request: formatRequestTitle(request), reason })
   }
   const isPasted = accepted.some(request => originOf(request) !== 'typed')
-  const allowance = yield* findEdits(accepted, { start: createFirstAttempt(snapshot), options, isPasted })
+  const allowance = yield* findEdits(accepted, { start: createEmptyEdit(snapshot), options, isPasted })
   if (refused.length === 0) return allowance
   return { ...allowance, isAllowed: false, remaining: [...refused, ...allowance.remaining] }
 }
@@ -64,9 +65,9 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
   const { start, options } = common
   const [questions = [], ...forOtherCopies] = yield* questionsForEachCopy(requests, start.snapshot, options)
   const search = { ...common, questions }
-  const { attempts, denied } = yield* searchEdits(search)
+  const { edits, denied } = yield* searchEdits(search)
   const remaining = Array.from(denied, ([request, reason]) => ({ request: formatRequestTitle(request), reason }))
-  const [best] = attempts
+  const [best] = edits
   if (!best && remaining.length > 0) return { edits: [], isAllowed: false, remaining }
 
   const samples = best ? questions.map(question => question.requests[0]) : requests
@@ -74,14 +75,14 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
   const withoutEdits = { edits: [], isAllowed: !best, ...(notes.length > 0 && { notes }), remaining }
   if (!best) return withoutEdits
 
-  const edits = yield* mapTask(yield* withExactSecond(attempts, search), attempt => describeEdit(attempt, search))
-  const otherCopies = edits[0]?.otherCopies ?? []
+  const offered = yield* mapTask(yield* withExactSecond(edits, search), edit => describeEdit(edit, search))
+  const otherCopies = offered[0]?.otherCopies ?? []
   const otherSearches = forOtherCopies.map(ofCopy => ({ ...common, questions: ofCopy }))
-  edits.push(...(yield* editOtherCopies(otherCopies, otherSearches)))
+  offered.push(...(yield* editOtherCopies(otherCopies, otherSearches)))
   const advice = yield* adviseAfterEdit(best, otherCopies, search)
   return {
     ...withoutEdits,
-    edits: distinctBy(edits, ({ files, objects }) => JSON.stringify([files, objects])),
+    edits: distinctBy(offered, ({ files, objects }) => JSON.stringify([files, objects])),
     ...(advice.length > 0 && { advice }),
   }
 }
@@ -90,8 +91,8 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
 function* editOtherCopies(names: readonly string[], searches: readonly Search[]): Task<AllowEdit[]> {
   const needed = searches.filter(({ questions }) => questions.some(({ copy }) => copy && names.includes(copy.name)))
   const edits = yield* mapTask(needed, function* (search) {
-    const [attempt] = (yield* searchEdits(search)).attempts
-    return attempt ? [yield* describeEdit(attempt, search)] : []
+    const [edit] = (yield* searchEdits(search)).edits
+    return edit ? [yield* describeEdit(edit, search)] : []
   })
   return edits.flat()
 }
@@ -119,13 +120,15 @@ function* questionsForEachCopy(
 }
 
 /** The second edit is the one that opens least, for those who do not want what the first one adds. */
-function* withExactSecond(attempts: readonly ProvedAttempt[], search: Search): Task<ProvedAttempt[]> {
-  const [best, ...rest] = attempts
-  if (!best || search.options.exact || !best.remedies.some(({ isUsual }) => isUsual)) return [...attempts]
+function* withExactSecond(edits: readonly VerifiedEdit[], search: Search): Task<VerifiedEdit[]> {
+  const [best, ...rest] = edits
+  if (!best || search.options.exact || !best.remedies.some(({ isUsual, correction }) => isUsual || correction))
+    return [...edits]
   const exactSearch = { ...search, options: { ...search.options, exact: true } }
-  const alternatives = rest.length > 0 ? rest : (yield* searchEdits(exactSearch)).attempts
+  const alternatives = rest.length > 0 ? rest : (yield* searchEdits(exactSearch)).edits
   const [least] = alternatives.toSorted((a, b) => countOpenings(a.alsoOpens) - countOpenings(b.alsoOpens))
-  const isWorthIt = least && countOpenings(least.alsoOpens) < countOpenings(best.alsoOpens)
+  const isWorthIt =
+    least && (best.preference === 'correction' || countOpenings(least.alsoOpens) < countOpenings(best.alsoOpens))
   return [...new Set([best, ...(isWorthIt ? [least] : []), ...rest])]
 }
 

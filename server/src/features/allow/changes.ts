@@ -35,7 +35,8 @@ export function writeChanges(built: KubernetesObject, given: readonly Change[], 
 }
 
 /** With other values, such an item can have further resources or ports, which the change would also open. */
-function widensLogic(built: KubernetesObject, { path }: Change, snapshot: Snapshot): boolean {
+function widensLogic(built: KubernetesObject, { path, op }: Change, snapshot: Snapshot): boolean {
+  if (op !== 'append' && op !== 'insert') return false
   const item = path.findIndex((step, i) => i >= built.path.length && typeof step === 'number')
   if (item < 0) return false
   const [list, key] = [path.slice(0, item), path].map(keyPath => findKeyInTemplate(built, keyPath, snapshot))

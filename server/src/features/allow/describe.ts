@@ -10,26 +10,25 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { isSwitchedOn } from '../../workspace/deployment.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Attempt, ProvedAttempt } from './attempt.ts'
-import { findUnstatedEffects } from './attempt.ts'
 import { findOtherDenyingDeployments } from './question.ts'
-import type { Search } from './remove-obstacle.ts'
+import type { Search, VerifiedEdit } from './verified-edit.ts'
+import { findUnstatedEffects } from './verified-edit.ts'
 
-/** Puts a proved edit into words: what it does, where it applies, what else it allows, and the dangers of that. */
-export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Search): Task<AllowEdit> {
-  const { texts, printed, remedies, alsoOpens } = attempt
+/** Puts a verified edit into words: what it does, where it applies, what else it allows, and the dangers of that. */
+export function* describeEdit(edit: VerifiedEdit, { questions, options }: Search): Task<AllowEdit> {
+  const { texts, printed, remedies, alsoOpens } = edit
   const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]
   const denied = questions.filter(({ copy }) => copy)
   const copies = yield* mapTask(printed.length > 0 ? [] : denied, question =>
-    findOtherDenyingDeployments(attempt.snapshot, question, options),
+    findOtherDenyingDeployments(edit.snapshot, question, options),
   )
   const otherCopies = [...new Set(copies.flat())]
   const switches = new Set(denied.flatMap(({ copy }) => copy?.switchTitle ?? []))
   const sentences = [
     ...remediesInWords(remedies),
     ...Array.from(switches, title => `This applies with ${title}`),
-    ...sentenceAbout('It changes', yield* changedDeployments(attempt), otherCopies.length > 0 ? 1 : 2),
-    ...sentenceAbout('It also allows', effectsInWords(findUnstatedEffects(attempt))),
+    ...sentenceAbout('It changes', yield* changedDeployments(edit), otherCopies.length > 0 ? 1 : 2),
+    ...sentenceAbout('It also allows', effectsInWords(findUnstatedEffects(edit))),
     ...dangersIn(sideChanges)
       .filter(danger => !dangersIn(remedies).includes(danger))
       .map(warn),
@@ -40,7 +39,7 @@ export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Se
     ...(printed.length > 0 && { objects: printed.join('---\n') }),
     alsoOpens,
     dangers: dangersIn([...remedies, ...sideChanges]),
-    subjectCount: new Set(remedies.map(({ subject }) => subject)).size,
+    subjectCount: new Set(edit.senders).size,
     ...(otherCopies.length > 0 && { otherCopies }),
   }
 }
@@ -58,16 +57,15 @@ const remediesInWords = (remedies: readonly Remedy[]): string[] =>
   [...groupBy(remedies, ({ title }) => title)].flatMap(([title, alike]) => [title, ...dangersIn(alike).map(warn)])
 
 function effectsInWords({ permissions, connections }: Diff): string[] {
-  return [
-    ...new Set([...permissions.map(grantInWords), ...connections.map(({ from, to }) => `${from.name} -> ${to.name}`)]),
-  ]
+  const opened = connections.filter(({ after }) => after.length > 0)
+  return [...new Set([...permissions.map(grantInWords), ...opened.map(({ from, to }) => `${from.name} -> ${to.name}`)])]
 }
 
 const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>
   `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${formatSubjectName(subject)}`
 
 /** The names of the deployments that are built from an edited file, such as the overlays of a base. */
-function* changedDeployments({ snapshot, texts }: Attempt): Task<string[]> {
+function* changedDeployments({ snapshot, texts }: VerifiedEdit): Task<string[]> {
   const { built, charts } = yield* snapshot.deployments()
   const paths = [...texts.keys()].map(uri => resolvePath(uri))
   const applied = built.filter(deployment => isSwitchedOn(deployment) && deployment.resources.length > 0)

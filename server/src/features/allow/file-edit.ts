@@ -25,14 +25,14 @@ export const applyFileEdits = (edits: readonly FileEdit[], { files }: Snapshot):
 
 export const isInFolder = (uri: string, folder: string): boolean => resolvePath(uri).startsWith(toFolderPrefix(folder))
 
-/** Where a document of `built` starts. undefined if it is in a string, an archive, a dependency or the output of a program. */
+/** Where a document of `built` starts. undefined if it is in a string, an archive, another author's chart or the output of a program. */
 export function findDocumentOffset(
   written: KubernetesObject,
   built: KubernetesObject,
   { files }: Snapshot,
 ): number | undefined {
   const file = files.get(written.uri)
-  const isDependency = installedChartOf(built)?.chart.subchartFolders.some(folder => isInFolder(written.uri, folder))
+  const isDependency = installedChartOf(built)?.chart.vendoredFolders.some(folder => isInFolder(written.uri, folder))
   if (written.embedding || file?.outputOf || file?.path.endsWith('.tgz') || isDependency) return undefined
   return file?.stream().documents.find(({ document }) => document === written.outer)?.offset
 }

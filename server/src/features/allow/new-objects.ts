@@ -15,6 +15,7 @@ import { addDocumentsAfter } from '../../yaml/edit/new-document.ts'
 import { detectStyleAround } from '../../yaml/edit/style.ts'
 import { editsForChanges } from '../../yaml/edit.ts'
 import { fieldOf } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
 import { createPrintableDocument, printDocument, printObject } from '../../yaml/print.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { withoutAddedLabels } from './changes.ts'
@@ -140,9 +141,12 @@ const withoutNamespace = (value: NewObject): Value => ({
 export const withoutUnknownValues = (value: NewObject): Value =>
   'namespace' in value.metadata && value.metadata.namespace === FILES_NAMESPACE ? withoutNamespace(value) : value
 
+/** The object in its file, which can be an item of a List. */
+const writtenRootOf = ({ document, path }: KubernetesObject): Node | undefined => nodeAt(document.root, path)
+
 /** If the neighbor gets its namespace when it is applied, so does the new object. */
 function asWrittenNextTo(neighbor: KubernetesObject, value: NewObject): Value {
-  const written = createReader(neighbor.document.root, []).struct('metadata')?.text('namespace') ?? ''
+  const written = createReader(writtenRootOf(neighbor), []).struct('metadata')?.text('namespace') ?? ''
   const isSame = 'namespace' in value.metadata && value.metadata.namespace === readObjectName(neighbor).namespace
   return isSame && written === '' ? withoutNamespace(value) : withoutUnknownValues(value)
 }
@@ -160,7 +164,7 @@ function withSubjectsAsWritten(value: Value, neighbor: KubernetesObject): Value 
         name: subject.text('name'),
         namespace: subject.text('namespace'),
       }))
-  const written = subjectsIn(neighbor.document.root)
+  const written = subjectsIn(writtenRootOf(neighbor))
   const isSame = isSameJson(subjectsIn(neighbor.root), value.subjects ?? null)
   return isSame && written.length === 1 && written[0]?.namespace ? { ...value, subjects: written } : value
 }

@@ -11,22 +11,22 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
 import { answerRequest } from '../query/answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
-import type { Attempt } from './attempt.ts'
 import { findAskedCluster } from './question.ts'
-import type { Search } from './remove-obstacle.ts'
+import type { Search, VerifiedEdit } from './verified-edit.ts'
 
-export function* adviseAfterEdit(attempt: Attempt, otherCopies: readonly string[], search: Search): Task<string[]> {
-  const objectEdits = attempt.remedies.flatMap(remedy => remedy.edits)
+export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly string[], search: Search): Task<string[]> {
+  const objectEdits = edit.remedies.flatMap(remedy => remedy.edits)
   return [
     ...(yield* adviseOnMarkers(objectEdits, search.start.snapshot, search.options)),
-    ...warnOfGeneratedFiles(attempt),
+    ...new Set(edit.remedies.flatMap(({ advice }) => advice ?? [])),
+    ...warnOfGeneratedFiles(edit),
     ...nameOtherCopies(otherCopies),
-    ...(yield* adviseDownload(attempt, search)),
+    ...(yield* adviseDownload(edit, search)),
   ]
 }
 
 /** Generators mark their output with this comment, as the go command prescribes. */
-const warnOfGeneratedFiles = ({ texts, snapshot }: Attempt): string[] =>
+const warnOfGeneratedFiles = ({ texts, snapshot }: VerifiedEdit): string[] =>
   [...texts]
     .filter(([, text]) => /^\W*Code generated .*DO NOT EDIT/m.test(text))
     .map(([uri]) => `${snapshot.nameOf(resolvePath(uri))} says that it is generated. Make the change in its source.`)
@@ -40,7 +40,7 @@ function nameOtherCopies(otherCopies: readonly string[]): string[] {
  * Advises to download a chart that is missing. Without the chart, neither its role nor its values are known, so the
  * edit can only be new objects.
  */
-function* adviseDownload({ remedies }: Attempt, { start, questions, options }: Search): Task<string[]> {
+function* adviseDownload({ remedies }: VerifiedEdit, { start, questions, options }: Search): Task<string[]> {
   const accounts = remedies.flatMap(({ edits }) =>
     edits.flatMap(edit => ('values' in edit ? (edit.account ?? []) : [])),
   )

@@ -8,17 +8,19 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
+import { completedTask, flatMapTask, mapTask, type Task } from '../../base/task.ts'
 import { isBuildError } from '../../cluster/gap.ts'
 import { findSourcePaths } from '../../workspace/answers/alternatives.ts'
+import { prepareQuery, selectClusters } from '../../workspace/answers/ask.ts'
+import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { findSwitchedOffParts, type Switch } from '../../workspace/answers/switches.ts'
-import { findTargetNamespaces, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
-import { admittedPolicies } from '../../workspace/choice/admitted.ts'
+import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
 import { type ChosenCluster, joinDeployments } from '../../workspace/choice/chosen-cluster.ts'
-import { chooseClusters, joinGroup } from '../../workspace/choice/clusters.ts'
+import { joinGroup } from '../../workspace/choice/clusters.ts'
 import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import { bindsAccount, hasSubject, mayHaveSubject } from '../../workspace/choice/query.ts'
 import { listSubjects } from '../../workspace/choice/subjects.ts'
+import type { Cluster } from '../../workspace/cluster.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { toResource } from '../../workspace/kustomize/resource.ts'
@@ -70,29 +72,58 @@ export interface AskedCluster {
   hasPlace: boolean
   /** Other clusters have the same account or ends. */
   hasAlternatives: boolean
+  /** What denies the first request of the question that is denied. */
+  findObstacle(): Obstacle | undefined
+  /** The policies that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
+  countFaults(): number
 }
 
-/** The clusters that `explain` would ask about the first request, each with what an edit needs to know about it. */
-function* listClusters(snapshot: Snapshot, question: Question, options: ExplainOptions) {
+/** A question as `explain` asks it, but the answer of a cluster is its obstacle. */
+function createObstacleQuery(question: Question, options: ExplainOptions): SnapshotQuery<Obstacle | undefined> {
   const [request] = question.requests
-  const subjects = listSubjects(request)
-  const givenNamespace =
-    options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
-  const choice = yield* chooseClusters(
-    snapshot,
-    { analyzer: findQuestionAnalyzer(question).id, subjects, request },
-    options,
+  return {
+    analyzer: findQuestionAnalyzer(question),
+    request,
+    subjects: listSubjects(request),
+    namespaces: listRequestNamespaces(request),
+    ask: cluster => completedTask(askForObstacle(cluster, question, options)),
+    isSame: (a, b) => a?.key === b?.key,
+    weightOf: obstacle => Number(obstacle !== undefined),
+    decidingObjects: obstacle => (obstacle ? listBlamedObjects(obstacle) : []),
+    wordFor: obstacle => (obstacle ? 'denied' : 'allowed'),
+    isObserved: 'wasDenied' in request && request.wasDenied ? obstacle => obstacle !== undefined : undefined,
+  }
+}
+
+const listBlamedObjects = ({ remedies }: Obstacle) => remedies.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
+
+const askForObstacle = (cluster: Cluster, question: Question, options: ExplainOptions): Obstacle | undefined =>
+  findQuestionAnalyzer(question).questions.obstacle?.(
+    cluster.memo(policyObjects),
+    { ...resolveServerSettings(options), cluster: cluster.manifests },
+    question.requests,
   )
-  const toAsked = (candidate: ChosenCluster): AskedCluster => ({
+
+/** Chooses the clusters of a question. `toAsked` adds what an edit needs to know about one, in its most likely namespace. */
+function* prepareQuestion(snapshot: Snapshot, question: Question, options: ExplainOptions) {
+  const query = createObstacleQuery(question, options)
+  const { choice, context } = yield* prepareQuery(snapshot, query, options)
+  const toAsked = (
+    candidate: ChosenCluster,
+    namespace = context.namespacesFor(candidate)[0] as string,
+  ): AskedCluster => ({
     candidate,
-    namespace:
-      givenNamespace ?? (findTargetNamespaces(candidate, subjects, listRequestNamespaces(request))[0] as string),
+    namespace,
     selected: choice.selected,
     hasAlternatives: choice.clusters.length > 1,
     hasPlace:
-      !choice.isEmpty && subjects.every(subject => subject.type !== 'account' || isAccountOf(candidate, subject)),
+      !choice.isEmpty && query.subjects.every(subject => subject.type !== 'account' || isAccountOf(candidate, subject)),
+    findObstacle: () => askForObstacle(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options),
+    countFaults: () =>
+      context.admittedIn(candidate).rejected.length +
+      candidate.deployments.flatMap(({ gaps }) => gaps).filter(isBuildError).length,
   })
-  return { choice, clusters: choice.clusters.map(toAsked), toAsked }
+  return { choice, context, toAsked }
 }
 
 /** Every namespace has the account "default". */
@@ -107,15 +138,15 @@ export function* findAskedCluster(
   options: ExplainOptions,
 ): Task<AskedCluster> {
   const { copy } = question
-  const { choice, clusters: chosen, toAsked } = yield* listClusters(snapshot, question, options)
-  const clusters = copy?.isFallback ? [...(yield* choice.fallbacks()).map(toAsked), ...chosen] : chosen
-  const overlap = ({ candidate }: AskedCluster) =>
-    candidate.deployments.filter(({ path }) => copy?.paths.has(path)).length
-  const cluster = clusters.reduce((best, next) => (overlap(next) > overlap(best) ? next : best))
-  const switches = copy?.switchTitle === undefined ? [] : yield* switchesIn(cluster, question, snapshot)
-  const { deployments, parts } = switches.find(({ title }) => title === copy?.switchTitle)?.cluster ?? cluster.candidate
+  const { choice, toAsked } = yield* prepareQuestion(snapshot, question, options)
+  const clusters = copy?.isFallback ? [...(yield* choice.fallbacks()), ...choice.clusters] : choice.clusters
+  const overlap = ({ deployments }: ChosenCluster) => deployments.filter(({ path }) => copy?.paths.has(path)).length
+  const chosen = clusters.reduce((best, next) => (overlap(next) > overlap(best) ? next : best))
+  const switches = copy?.switchTitle === undefined ? [] : yield* switchesIn(chosen, question, snapshot)
+  const { deployments, parts } = switches.find(({ title }) => title === copy?.switchTitle)?.cluster ?? chosen
   const applied = printed.length > 0 ? [deploymentOfDocuments(printed)] : []
-  return { ...cluster, candidate: joinDeployments(snapshot, [...deployments, ...applied], parts) }
+  const { namespace, hasPlace } = toAsked(chosen)
+  return { ...toAsked(joinDeployments(snapshot, [...deployments, ...applied], parts), namespace), hasPlace }
 }
 
 function deploymentOfDocuments(documents: readonly string[]): Deployment {
@@ -123,89 +154,61 @@ function deploymentOfDocuments(documents: readonly string[]): Deployment {
   return { source: 'output', path: '', files: new Set(), resources: objects.map(toResource), gaps: [], assumptions: [] }
 }
 
-function* switchesIn({ candidate }: AskedCluster, question: Question, snapshot: Snapshot): Task<Switch[]> {
-  return (yield* findSwitchedOffParts(snapshot, candidate, listPolicyKinds(findQuestionAnalyzer(question).id))).switches
-}
-
-/** What denies the first request that is denied in a cluster. */
-export function findObstacle(cluster: AskedCluster, question: Question, options: ExplainOptions): Obstacle | undefined {
-  const analyzer = findQuestionAnalyzer(question)
-  const server = resolveServerSettings(options)
-  const stored = admittedPolicies(cluster.candidate.read(), analyzer, server).accepted.appliedTo(cluster.namespace)
-  return analyzer.questions.obstacle?.(
-    stored.memo(policyObjects),
-    { ...server, cluster: stored.manifests },
-    question.requests,
-  )
-}
-
-/** The policies that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
-export function countFaults({ candidate }: AskedCluster, question: Question, options: ExplainOptions): number {
-  const { rejected } = admittedPolicies(
-    candidate.read(),
-    findQuestionAnalyzer(question),
-    resolveServerSettings(options),
-  )
-  return rejected.length + candidate.deployments.flatMap(({ gaps }) => gaps).filter(isBuildError).length
+function* switchesIn(cluster: ChosenCluster, question: Question, snapshot: Snapshot): Task<Switch[]> {
+  return (yield* findSwitchedOffParts(snapshot, cluster, listPolicyKinds(findQuestionAnalyzer(question).id))).switches
 }
 
 /** The clusters that deny a question, the most likely one first. */
 export function* findDenyingCopies(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<Copy[]> {
-  const { choice, clusters, toAsked } = yield* listClusters(snapshot, question, options)
-  const [request] = question.requests
-  const copiesIn = (cluster: AskedCluster): Copy[] => {
-    const obstacle = findObstacle(cluster, question, options)
-    return obstacle ? [copyOf(cluster, obstacle, snapshot, question)] : []
-  }
-  const denying = yield* flatMapTask(clusters, copiesIn)
-  if (denying.length > 0) return rankCopies(denying)
-  const fallbacks = 'wasDenied' in request && request.wasDenied ? yield* choice.fallbacks() : []
-  const denyingFallbacks = yield* flatMapTask(fallbacks.map(toAsked), copiesIn)
-  if (denyingFallbacks.length > 0) return rankCopies(denyingFallbacks.map(copy => ({ ...copy, isFallback: true })))
-  if (findQuestionAnalyzer(question).id !== 'network-policy') return []
+  const { choice, context, toAsked } = yield* prepareQuestion(snapshot, question, options)
+  const denying = yield* flatMapTask(yield* selectClusters(context, choice), cluster => {
+    const isFallback = !choice.clusters.includes(cluster)
+    return toDenyingCopy(toAsked(cluster), snapshot, question).map(copy => ({ ...copy, isFallback }))
+  })
+  if (denying.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy') return rankCopies(denying)
 
   // Whoever asks for an edit was denied, so a policy that the files switch off is on in their cluster.
-  const switchedOn = yield* mapTask(clusters, function* (cluster) {
-    return (yield* switchesIn(cluster, question, snapshot))
-      .flatMap(({ title, cluster: candidate }) =>
-        copiesIn({ ...cluster, candidate }).map(copy => ({ ...copy, switchTitle: title })),
-      )
-      .slice(0, 1)
+  const switchedOn = yield* mapTask(choice.clusters, function* (chosen) {
+    const { namespace } = toAsked(chosen)
+    const copies = (yield* switchesIn(chosen, question, snapshot)).flatMap(({ title, cluster }) =>
+      toDenyingCopy(toAsked(cluster, namespace), snapshot, question).map(copy => ({ ...copy, switchTitle: title })),
+    )
+    return copies.slice(0, 1)
   })
   return rankCopies(switchedOn.flat())
 }
 
-function copyOf(
-  { candidate }: AskedCluster,
-  { remedies }: Obstacle,
-  { nameOf }: Snapshot,
-  { requests }: Question,
-): Copy {
+/** Returns none if the cluster allows the question. */
+function toDenyingCopy({ candidate, findObstacle }: AskedCluster, { nameOf }: Snapshot, question: Question): Copy[] {
+  const obstacle = findObstacle()
+  if (!obstacle) return []
   const paths = candidate.deployments.map(({ path }) => path)
-  const blamed = remedies.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
-  const home = findSourcePaths(blamed, candidate).find(path => paths.includes(path)) ?? paths[0] ?? ''
-  const hasObjectAtFault = remedies.some(({ edits }) => edits.some(edit => 'object' in edit))
+  const home = findSourcePaths(listBlamedObjects(obstacle), candidate).find(path => paths.includes(path))
   const isBound = (subject: Subject) => candidate.deployments.some(deployment => bindsAccount(deployment, subject))
-  return {
-    name: nameOf(home),
-    paths: new Set(paths),
-    hasObjectAtFault,
-    bindsAccount: listSubjects(requests[0]).some(isBound),
-  }
+  return [
+    {
+      name: nameOf(home ?? paths[0] ?? ''),
+      paths: new Set(paths),
+      hasObjectAtFault: obstacle.remedies.some(({ edits }) => edits.some(edit => 'object' in edit)),
+      bindsAccount: listSubjects(question.requests[0]).some(isBound),
+    },
+  ]
 }
 
 /**
  * Sorts the copies of a deployment, the most likely one first. Past releases, examples and tests usually lie deeper
- * than what they are copies of.
+ * than what they are copies of. Of numbered copies, the highest comes first.
  */
 function rankCopies(copies: readonly Copy[]): Copy[] {
   const depthOf = ({ name }: Copy) => name.split('/').length
+  const stemOf = ({ name }: Copy) => name.replace(/\d+/g, '')
   return distinctBy(copies, ({ name }) => name).sort(
     (a, b) =>
       Number(b.bindsAccount) - Number(a.bindsAccount) ||
       Number(b.hasObjectAtFault) - Number(a.hasObjectAtFault) ||
       depthOf(a) - depthOf(b) ||
-      a.name.length - b.name.length,
+      stemOf(a).length - stemOf(b).length ||
+      (stemOf(a) === stemOf(b) ? b.name.localeCompare(a.name, 'en', { numeric: true }) : 0),
   )
 }
 
@@ -215,15 +218,14 @@ export function* findOtherDenyingDeployments(
   question: Question,
   options: ExplainOptions,
 ): Task<string[]> {
-  const { choice, clusters, toAsked } = yield* listClusters(snapshot, question, options)
+  const { choice, toAsked } = yield* prepareQuestion(snapshot, question, options)
   const copies = choice.clusters
     .slice(0, 1)
     .flatMap(choice.leftOut)
     .filter(({ isCopy }) => isCopy)
   const groups = choice.selected.length > 0 ? [] : yield* mapTask(copies, ({ group }) => group())
-  const leftOut = groups.map(group => toAsked(joinGroup(snapshot, group)))
-  return yield* flatMapTask([...clusters, ...leftOut], cluster => {
-    const obstacle = findObstacle(cluster, question, options)
-    return obstacle ? [copyOf(cluster, obstacle, snapshot, question).name] : []
-  })
+  const clusters = [...choice.clusters, ...groups.map(group => joinGroup(snapshot, group))]
+  return yield* flatMapTask(clusters, cluster =>
+    toDenyingCopy(toAsked(cluster), snapshot, question).map(({ name }) => name),
+  )
 }

@@ -1,205 +1,110 @@
-/** Tries the edits that can remove one obstacle, and ranks those that do. */
+/** Verifies the proposed edits for one obstacle. Each verification compares whole deployments, so hopeless ones are skipped. */
 
-import type { AnalyzerId } from '../../analyzers/explanation.ts'
-import type { Obstacle, Remedy } from '../../analyzers/remedy.ts'
-import type { AllowOptions } from '../../api/allow.ts'
-import type { Diff } from '../../api/diff.ts'
-import type { Request } from '../../api/request.ts'
-import { distinctBy } from '../../base/distinct-by.ts'
 import type { Task } from '../../base/task.ts'
-import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import {
-  type AppliedRemedy,
-  type Attempt,
-  findSideEffects,
-  findUnstatedEffects,
-  type ProvedAttempt,
-  withFileEdits,
-  withPrintedObjects,
-} from './attempt.ts'
-import { findPlacements } from './files.ts'
-import { isForEveryone } from './pasted-text.ts'
-import {
-  type AskedCluster,
-  countFaults,
-  findAskedCluster,
-  findObstacle,
-  findQuestionAnalyzer,
-  type Question,
-} from './question.ts'
-import { proposeValuesEdits, type ValuesEdit } from './values.ts'
+  comparePreferences,
+  type Denial,
+  hasOnlyNewObjects,
+  type Proposal,
+  proposeObjectEdits,
+  proposeValuesEdits,
+} from './proposed-edit.ts'
+import { compareEdits, countOpenings, isSweeping, opensMoreThan } from './rank.ts'
+import type { ValuesRemedy } from './values.ts'
+import { findUnstatedEffects, type Search, type VerifiedEdit, verifyEdit } from './verified-edit.ts'
 
-/** What stays the same while edits are searched. */
-export interface Search {
-  start: ProvedAttempt
-  questions: readonly Question[]
-  options: AllowOptions
-  /** Whether any request is from pasted text. */
-  isPasted: boolean
-}
-
-/** An obstacle, and where it was found. */
-export interface Denial {
-  obstacle: Obstacle
-  cluster: AskedCluster
-  question: Question
-}
-
-/** The order in which a maintainer would consider edits. Within `unusual`, the one that opens least comes first. */
-const PREFERENCES = ['switch', 'list', 'object at fault', 'list for users', 'new object', 'unusual'] as const
-
-type Preference = (typeof PREFERENCES)[number]
-
-interface Candidate {
-  remedy: Remedy
-  preference: Preference
-  /** Each way to write the remedy, the best first. They are only made when they are tried. */
-  attempts(): Iterable<Attempt>
-}
+/** The best edit for each title of a remedy. */
+type EditsByTitle = Map<string, VerifiedEdit>
 
 interface Removal {
-  attempt: ProvedAttempt
-  preference: Preference
+  denial: Denial
+  /** The edit for the obstacles before this one. */
+  earlier: VerifiedEdit
+  search: Search
 }
 
-/** The attempts without the obstacle, the best first. After an earlier edit, only the best one is needed. */
-export function* removeObstacle(denial: Denial, current: ProvedAttempt, search: Search): Task<ProvedAttempt[]> {
-  const byTitle = new Map<string, Removal>()
-  for (const candidate of yield* listCandidates(denial, current, search)) {
-    const removals = [...byTitle.values()]
-    if (current !== search.start && removals.some(removal => isUnbeatable(removal, current))) break
-    const hasBetterKind = removals.some(removal => rankOf(removal) < rankOf(candidate))
-    if (candidate.preference === 'new object' && hasBetterKind) continue
-    const { title } = candidate.remedy
-    const hasExactRival = candidate.preference === 'unusual' && removals.some(removal => isExact(removal, current))
-    for (const attempt of candidate.attempts()) {
-      const known = byTitle.get(title)
-      // Each proof compares all deployments that the edit reaches. So only what can come first is tried in further places.
-      if (known && (hasBetterKind || known.preference === 'object at fault' || isExact(known, current))) break
-      // Objects are only printed if no file can take them.
-      if (attempt.printed !== current.printed && (known || hasExactRival)) break
-      const proved = yield* prove(attempt, denial, search)
-      const removal = proved && { attempt: proved, preference: preferenceAfterProof(candidate, proved) }
-      if (removal && (!known || compareRemovals(removal, known) < 0)) byTitle.set(title, removal)
-    }
+/** The edits without the obstacle, the best first. After an earlier edit, only the best one is needed. */
+export function* removeObstacle(denial: Denial, earlier: VerifiedEdit, search: Search): Task<VerifiedEdit[]> {
+  const removal = { denial, earlier, search }
+  const ofObjects = yield* verifyObjectEdits(removal)
+  const ofValues = yield* verifyValuesEdits(removal, ofObjects)
+  const edits = [...ofValues, ...ofObjects.values()].sort(compareEdits)
+  return edits.filter((edit, index) => edit.preference !== 'new object' || !hasBetterKind(edit, edits.slice(0, index)))
+}
+
+/** A correction is not counted, so that adding next to it is still offered. */
+const hasBetterKind = (proposal: Pick<Proposal, 'preference'>, edits: readonly VerifiedEdit[]): boolean =>
+  edits.some(edit => edit.preference !== 'correction' && comparePreferences(edit, proposal) < 0)
+
+function* verifyObjectEdits(removal: Removal): Task<EditsByTitle> {
+  const { denial, earlier, search } = removal
+  const byTitle: EditsByTitle = new Map()
+  for (const proposal of proposeObjectEdits(denial, earlier, search.options.exact ?? false)) {
+    const verified = [...byTitle.values()]
+    if (earlier !== search.start && verified.some(edit => isUnbeatable(edit, earlier))) break
+    if (proposal.preference === 'new object' && hasBetterKind(proposal, verified)) continue
+    const best = yield* verifyPlaces(proposal, byTitle, removal)
+    if (best) byTitle.set(proposal.remedy.title, best)
   }
-  return [...byTitle.values()].sort(compareRemovals).map(({ attempt }) => attempt)
+  return byTitle
+}
+
+/** The best edit with the title of a proposal. Only what can come first is tried in further places. */
+function* verifyPlaces(proposal: Proposal, byTitle: EditsByTitle, removal: Removal): Task<VerifiedEdit | undefined> {
+  const { denial, earlier, search } = removal
+  const rivals = [...byTitle.values()].filter(({ preference }) => preference !== 'correction')
+  const hasExactRival = proposal.preference === 'unusual' && rivals.some(edit => isExact(edit, earlier))
+  const isGoodEnough = (edit: VerifiedEdit) =>
+    hasBetterKind(proposal, rivals) || edit.preference === 'object at fault' || isExact(edit, earlier)
+  let best = byTitle.get(proposal.remedy.title)
+  for (const proposed of proposal.edits()) {
+    if (best && isGoodEnough(best)) break
+    // Objects are only printed if no file can take them.
+    if (proposed.printed !== earlier.printed && (best || hasExactRival)) break
+    const verified = yield* verifyEdit(proposed, denial, search)
+    if (verified && (!best || compareEdits(verified, best) < 0)) best = verified
+  }
+  return best
 }
 
 /** Whether it is written into files, and opens no more than the edits before it. */
-const isExact = ({ attempt }: Removal, current: ProvedAttempt): boolean =>
-  attempt.printed === current.printed && countOpenings(attempt.alsoOpens) <= countOpenings(current.alsoOpens)
+const isExact = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
+  edit.printed === earlier.printed && countOpenings(edit.alsoOpens) <= countOpenings(earlier.alsoOpens)
 
-const isUnbeatable = (removal: Removal, current: ProvedAttempt): boolean =>
-  removal.preference !== 'unusual' || (isExact(removal, current) && removal.attempt.inBases === current.inBases)
+const isUnbeatable = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
+  edit.preference !== 'unusual' || (isExact(edit, earlier) && edit.inBases === earlier.inBases)
 
-/**
- * The ways to remove one obstacle, the preferred one first: by a chart's values, by editing an object, or by a new
- * object. With `exact`, only the remedies that open nothing else remain, and none is preferred.
- */
-function* listCandidates(
-  { obstacle, cluster, question }: Denial,
-  current: Attempt,
-  { options }: Search,
-): Task<Candidate[]> {
-  const remedies = obstacle.remedies.filter(({ isUsual }) => !(isUsual && options.exact))
-  const applied = (remedy: Remedy): AppliedRemedy => ({ ...remedy, subject: senderOf(obstacle.requests[0]) })
-  const { id } = findQuestionAnalyzer(question)
-  const inValues = yield* proposeValuesEdits({ ...obstacle, remedies }, listPolicyKinds(id), current.snapshot)
-  const ofValues = inValues.map(
-    (edit): Candidate => ({
-      remedy: edit.remedy,
-      preference: preferenceOfValues(edit, remedies, id),
-      attempts: () => [withFileEdits(current, applied(edit.remedy), { edits: edit.edits, isInBase: false })],
-    }),
-  )
-  const ofObjects = remedies.map((remedy): Candidate => {
-    const isNew = remedy.edits.every(edit => 'values' in edit)
-    const usual = isNew ? 'new object' : 'object at fault'
-    return {
-      remedy,
-      preference: remedy.isUsual ? usual : 'unusual',
-      *attempts() {
-        const places = cluster.hasPlace ? findPlacements(remedy.edits, current.snapshot, cluster) : []
-        for (const placement of places) yield withFileEdits(current, applied(remedy), placement)
-        if (isNew) yield withPrintedObjects(current, applied(remedy))
-      },
-    }
-  })
-  const candidates = [...ofValues, ...ofObjects]
-  if (options.exact) return candidates.map(candidate => ({ ...candidate, preference: 'unusual' }))
-  return candidates.sort((a, b) => rankOf(a) - rankOf(b))
-}
-
-function preferenceOfValues(
-  { type, remedy, isDefault }: ValuesEdit,
-  remedies: readonly Remedy[],
-  analyzer: AnalyzerId,
-): Preference {
-  if (type === 'switch') return 'switch'
-  if (!remedy.isUsual && remedies.some(({ isUsual }) => isUsual)) return 'unusual'
-  // The authors of a chart leave its list of further permissions to their users.
-  return isDefault && analyzer === 'rbac' ? 'list for users' : 'list'
-}
-
-/** A switch that grants everything, such as one that binds cluster-admin, allows any request without being meant for it. */
-function preferenceAfterProof({ preference }: Candidate, { alsoOpens }: ProvedAttempt): Preference {
-  const isSweeping =
-    alsoOpens.permissions.some(({ rule }) => rule.resources?.includes('*')) ||
-    alsoOpens.connections.some(({ danger }) => danger !== undefined)
-  return preference === 'switch' && isSweeping ? 'unusual' : preference
+/** An edit of values that opens too much is still offered, but loses its preference. */
+function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<VerifiedEdit[]> {
+  const { denial, earlier, search } = removal
+  const byTitle: EditsByTitle = new Map()
+  for (const proposal of yield* proposeValuesEdits(denial, earlier, search.options.exact ?? false)) {
+    if (earlier !== search.start && [...byTitle.values()].some(edit => isUnbeatable(edit, earlier))) break
+    const verified = yield* verifyPlaces(proposal, byTitle, removal)
+    if (!verified) continue
+    const isTooWide = opensTooMuch(verified, proposal, ofObjects, denial)
+    byTitle.set(proposal.remedy.title, isTooWide ? { ...verified, preference: 'unusual' } : verified)
+  }
+  return [...byTitle.values()]
 }
 
 /**
- * Evaluates an attempt. Returns undefined unless the attempt removes the obstacle, breaks nothing, and closes nothing.
+ * Compares a list with the same edit of the object, and a switch with the best edit of an object that exists. If there is
+ * none, as in a downloaded chart, a list may only open what its title says.
  */
-function* prove(attempt: Attempt, denial: Denial, search: Search): Task<ProvedAttempt | undefined> {
-  const { start, questions, options, isPasted } = search
-  const { obstacle, question } = denial
-  const cluster = yield* findAskedCluster(attempt, question, options)
-  if (countFaults(cluster, question, options) > countFaults(denial.cluster, question, options)) return undefined
-  if (findObstacle(cluster, question, options)?.key === obstacle.key) return undefined
-  const proved = { ...attempt, alsoOpens: yield* findSideEffects(start, attempt, questions, options) }
-  if (isPasted && proved.alsoOpens.permissions.some(isForEveryone)) return undefined
-  return closesAny(findUnstatedEffects(proved)) ? undefined : proved
-}
-
-const closesAny = ({ permissions, connections }: Diff): boolean =>
-  permissions.some(({ change }) => change === 'lost') ||
-  connections.some(({ before, workload }) => before.length > 0 || workload)
-
-/** Identifies the user of a request, or the source of a connection. */
-function senderOf(request: Request | undefined): string {
-  if (!request) return ''
-  if ('from' in request) return JSON.stringify(request.from)
-  if ('volume' in request) return `${request.pod.namespace}/${request.pod.name}`
-  const sender = request.actingAs ?? request.user
-  return typeof sender === 'string' ? sender : (sender?.name ?? '')
-}
-
-const rankOf = ({ preference }: { preference: Preference }): number => PREFERENCES.indexOf(preference)
-
-/** How much an edit opens apart from the requests. The same effect in several overlays counts once. */
-export function countOpenings({ permissions, connections }: Diff): number {
-  const effects = distinctBy(
-    [...permissions, ...connections],
-    ({ deployment, location, relatedLocations, ...effect }) => JSON.stringify(effect),
-  )
-  return effects.reduce((sum, { danger }) => sum + (danger ? 2 : 1), 0)
-}
-
-/**
- * Orders two attempts, the better one first. The usual remedies for the object at fault are meant to open more, so only
- * what their titles do not say counts against them.
- */
-function compareRemovals(a: Removal, b: Removal): number {
-  if (a.preference !== b.preference) return rankOf(a) - rankOf(b)
-  if (a.preference === 'object at fault')
-    return countOpenings(findUnstatedEffects(a.attempt)) - countOpenings(findUnstatedEffects(b.attempt))
-  return (
-    countOpenings(a.attempt.alsoOpens) - countOpenings(b.attempt.alsoOpens) ||
-    a.attempt.printed.length - b.attempt.printed.length ||
-    a.attempt.inBases - b.attempt.inBases ||
-    a.attempt.lines - b.attempt.lines
-  )
+function opensTooMuch(
+  edit: VerifiedEdit,
+  { ofObject }: ValuesRemedy,
+  ofObjects: EditsByTitle,
+  denial: Denial,
+): boolean {
+  const { requests } = denial.obstacle
+  if (ofObject) {
+    const sameEdit = ofObjects.get(ofObject.title)
+    return sameEdit ? opensMoreThan(edit, sameEdit, requests) : countOpenings(findUnstatedEffects(edit)) > 0
+  }
+  const [bestChange] = [...ofObjects.values()]
+    .filter(({ remedies }) => !remedies.slice(-1).every(hasOnlyNewObjects))
+    .sort(compareEdits)
+  return isSweeping(edit) || (bestChange !== undefined && opensMoreThan(edit, bestChange, requests))
 }

@@ -6,34 +6,39 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { renewBudget, type Snapshot } from '../../workspace/snapshot.ts'
 import { answerRequest } from '../query/answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
-import type { Attempt, ProvedAttempt } from './attempt.ts'
-import { findAskedCluster, findObstacle, type Question } from './question.ts'
-import { removeObstacle, type Search } from './remove-obstacle.ts'
+import { findAskedCluster, type Question } from './question.ts'
+import { removeObstacle } from './remove-obstacle.ts'
+import type { Search, VerifiedEdit } from './verified-edit.ts'
 
 export interface SearchResult {
   /** The best first. If there are several obstacles, the best edit for each is joined into one. */
-  attempts: ProvedAttempt[]
+  edits: VerifiedEdit[]
   /** The requests that stay denied, with the reason. */
   denied: Map<Request, string>
 }
 
 /**
- * Searches edits for all requests, and checks the result with `explain`. If an edited request is still denied, the
+ * Searches edits for all requests, and checks each with `explain`. If an edited request is still denied, the
  * search starts again without it.
  */
 export function* searchEdits(search: Search): Task<SearchResult> {
-  const { attempts, reasons, edited } = yield* removeAllObstacles(search)
-  const denied = new Map([
-    ...reasons,
-    ...(yield* deniedByExplain(attempts[0] ?? search.start, search, { reasons, edited })),
-  ])
-  if (![...edited].some(request => denied.has(request))) return { attempts, denied }
+  const { edits, reasons, edited } = yield* removeAllObstacles(search)
+  const [best = search.start, ...others] = edits
+  const deniedAfterBest = yield* deniedByExplain(best, search, { reasons, edited })
+  const denied = new Map([...reasons, ...deniedAfterBest])
+  if (![...edited].some(request => denied.has(request))) {
+    const working = yield* mapTask(others, function* (edit) {
+      const deniedAfterEdit = yield* deniedByExplain(edit, search, { reasons, edited })
+      return deniedAfterEdit.size > deniedAfterBest.size ? [] : [edit]
+    })
+    return { edits: [...edits.slice(0, 1), ...working.flat()], denied }
+  }
   // Nothing is opened for a request that stays denied for another reason.
   const questions = search.questions.flatMap(
     question => withoutRequests(question, request => denied.has(request)) ?? [],
   )
   const rest = yield* searchEdits({ ...search, questions })
-  return { attempts: rest.attempts, denied: new Map([...denied, ...rest.denied]) }
+  return { edits: rest.edits, denied: new Map([...denied, ...rest.denied]) }
 }
 
 function withoutRequests(question: Question, isLeftOut: (request: Request) => boolean): Question | undefined {
@@ -48,23 +53,23 @@ interface Progress {
 }
 
 /**
- * Removes what denies the requests, one obstacle at a time, each on top of the best attempt so far. Alternatives are
+ * Removes what denies the requests, one obstacle at a time, each on top of the best edit so far. Alternatives are
  * only kept for the first obstacle. A request whose obstacle cannot be removed is given up, with the reason.
  */
-function* removeAllObstacles(search: Search): Task<Progress & { attempts: ProvedAttempt[] }> {
+function* removeAllObstacles(search: Search): Task<Progress & { edits: VerifiedEdit[] }> {
   const { start, questions, options } = search
   const progress: Progress = { reasons: new Map(), edited: new Set() }
-  let attempts: ProvedAttempt[] = []
+  let edits: VerifiedEdit[] = []
   for (const whole of questions.filter(({ copy }) => copy)) {
     renewBudget(start.snapshot)
     for (let question: Question | undefined = whole; question; ) {
-      const current = attempts[0] ?? start
+      const current = edits[0] ?? start
       const cluster = yield* findAskedCluster(current, question, options)
-      const obstacle = findObstacle(cluster, question, options)
+      const obstacle = cluster.findObstacle()
       if (!obstacle) break
-      const removals = yield* removeObstacle({ obstacle, cluster, question }, current, search)
-      if (removals.length > 0) {
-        attempts = current === start ? removals : removals.slice(0, 1)
+      const verified = yield* removeObstacle({ obstacle, cluster, question }, current, search)
+      if (verified.length > 0) {
+        edits = current === start ? verified : verified.slice(0, 1)
         for (const request of obstacle.requests) progress.edited.add(request)
         continue
       }
@@ -73,37 +78,37 @@ function* removeAllObstacles(search: Search): Task<Progress & { attempts: Proved
       question = withoutRequests(question, request => requests.includes(request))
     }
   }
-  return { ...progress, attempts: yield* asCompleteAsFirst(attempts, search) }
+  return { ...progress, edits: yield* asCompleteAsFirst(edits, search) }
 }
 
 /**
- * Keeps the alternatives that allow as much as the best attempt. The best edit can remove further obstacles that
+ * Keeps the alternatives that allow as much as the best edit. The best edit can remove further obstacles that
  * another one leaves, as a ClusterRole does for other namespaces.
  */
-function* asCompleteAsFirst(attempts: readonly ProvedAttempt[], { questions, options }: Search): Task<ProvedAttempt[]> {
-  if (attempts.length < 2) return [...attempts]
-  const obstaclesLeft = yield* mapTask(attempts, function* (attempt) {
+function* asCompleteAsFirst(edits: readonly VerifiedEdit[], { questions, options }: Search): Task<VerifiedEdit[]> {
+  if (edits.length < 2) return [...edits]
+  const obstaclesLeft = yield* mapTask(edits, function* (edit) {
     const keys = yield* mapTask(questions, function* (question) {
-      return findObstacle(yield* findAskedCluster(attempt, question, options), question, options)?.key
+      return (yield* findAskedCluster(edit, question, options)).findObstacle()?.key
     })
     return keys.join()
   })
-  return attempts.filter((_, i) => obstaclesLeft[i] === obstaclesLeft[0])
+  return edits.filter((_, i) => obstaclesLeft[i] === obstaclesLeft[0])
 }
 
 /**
- * The requests that are still denied after an attempt. The last word is that of `explain`. What depends on a gap counts
+ * The requests that are still denied after an edit. The last word is that of `explain`. What depends on a gap counts
  * as allowed if an edit has removed what denied it.
  */
-function* deniedByExplain(attempt: Attempt, { questions, options }: Search, { reasons, edited }: Progress) {
+function* deniedByExplain(edit: VerifiedEdit, { questions, options }: Search, { reasons, edited }: Progress) {
   const denied = new Map<Request, string>()
   for (const question of questions) {
     for (const request of question.requests.filter(candidate => !reasons.has(candidate))) {
       const alone: Question = { ...question, requests: [request] }
-      const isObstructed = findObstacle(yield* findAskedCluster(attempt, alone, options), alone, options) !== undefined
+      const isObstructed = (yield* findAskedCluster(edit, alone, options)).findObstacle() !== undefined
       // `explain` does not see printed objects, or what is switched off.
-      if (attempt.printed.length > 0 && !isObstructed) continue
-      const verdict = yield* verdictUnlessAllowed(request, attempt.snapshot, edited.has(request), options)
+      if (edit.printed.length > 0 && !isObstructed) continue
+      const verdict = yield* verdictUnlessAllowed(request, edit.snapshot, edited.has(request), options)
       if (verdict !== undefined || isObstructed) denied.set(request, verdict ?? 'No file can take the edit')
     }
   }

@@ -22,7 +22,8 @@ export interface TemplateKey {
 
 export function isFromTemplate({ uri }: KubernetesObject, built: KubernetesObject): boolean {
   const chart = installedChartOf(built)?.chart
-  return chart !== undefined && isInFolder(uri, `${toFolderPrefix(chart.folder)}templates`)
+  const folders = chart ? [chart.folder, ...chart.subchartFolders] : []
+  return folders.some(folder => isInFolder(uri, `${toFolderPrefix(folder)}templates`))
 }
 
 /** undefined unless one of the chart's own templates has the key literally. */

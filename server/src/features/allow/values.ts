@@ -18,23 +18,17 @@ import type { FileEdit } from './file-edit.ts'
 import { findValuesPlace, writeValues } from './user-values.ts'
 
 /** A remedy that is written as values. */
-export interface ValuesEdit {
+export interface ValuesRemedy {
   remedy: Remedy
-  edits: FileEdit[]
-  type: 'switch' | 'list'
+  fileEdits: FileEdit[]
+  /** For a list: the same remedy as a change of objects. A switch has none. */
+  ofObject: Remedy | undefined
   /** The values are the chart's own, and not those of one of its users. */
   isDefault: boolean
 }
 
-/**
- * Proposes edits of chart values that may remove an obstacle. They are only candidates. `kinds` are those of the
- * objects that decide.
- */
-export function* proposeValuesEdits(
-  obstacle: Obstacle,
-  kinds: readonly string[],
-  snapshot: Snapshot,
-): Task<ValuesEdit[]> {
+/** Finds the values that may remove an obstacle. `kinds` are those of the objects that decide. */
+export function* proposeValues(obstacle: Obstacle, kinds: readonly string[], snapshot: Snapshot): Task<ValuesRemedy[]> {
   const charts = new Set(
     obstacle.remedies
       .flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
@@ -53,36 +47,33 @@ function* editsForChart(
   { remedies, isPromising = () => true }: Obstacle,
   kinds: readonly string[],
   snapshot: Snapshot,
-): Task<ValuesEdit[]> {
+): Task<ValuesRemedy[]> {
   const place = findValuesPlace(installed, snapshot)
   if (!place) return []
   const search = searchInTemplates(installed, kinds)
   const where = snapshot.nameOf(place.file.path)
-  const toEdit = (type: ValuesEdit['type'], remedy: Remedy, values: readonly ValueChange[]): ValuesEdit => ({
-    type,
+  const toValuesRemedy = (remedy: Remedy, values: readonly ValueChange[], ofObject?: Remedy): ValuesRemedy => ({
     remedy,
-    edits: writeValues(place, values),
+    fileEdits: writeValues(place, values),
+    ofObject,
     isDefault: place.isDefault,
   })
 
   const switches = yield* findSwitchValues(search, isPromising)
-  const edits = switches.map(values =>
-    toEdit(
-      'switch',
-      { title: `Set ${listAnd(values.map(formatSwitch))} in ${where}`, edits: [], isUsual: true },
-      values,
-    ),
+  const inValues = switches.map(values =>
+    toValuesRemedy({ title: `Set ${listAnd(values.map(formatSwitch))} in ${where}`, edits: [], isUsual: true }, values),
   )
   for (const remedy of remedies) {
-    const items = itemsFor(installed, remedy)
-    if (!items || (place.isDefault && namesRelease(items, installed))) continue
     const isNewObject = remedy.edits.some(edit => 'values' in edit)
-    for (const values of yield* listsFor(search, items, isNewObject ? switches : [])) {
-      const title = `${remedy.title} with ${listAnd(values.map(formatPath))} in ${where}`
-      edits.push(toEdit('list', { ...remedy, title }, values))
+    for (const items of listItemsToSupply(installed, remedy)) {
+      if (place.isDefault && namesRelease(items, installed)) continue
+      for (const values of yield* listsFor(search, items, isNewObject ? switches : [])) {
+        const title = `${remedy.title} with ${listAnd(values.map(formatPath))} in ${where}`
+        inValues.push(toValuesRemedy({ ...remedy, title }, values, remedy))
+      }
     }
   }
-  return edits.filter(edit => edit.edits.length > 0)
+  return inValues.filter(({ fileEdits }) => fileEdits.length > 0)
 }
 
 /**
@@ -100,15 +91,19 @@ function* listsFor(
   return distinctBy(bySwitch.flat(), values => values.at(-1)?.keys.join())
 }
 
-/** What a list of values would have to supply: whole items for one list of an object of the chart, or those of new objects. */
-function itemsFor(installed: InstalledChart, { edits: [edit, ...further] }: Remedy): readonly Json[] | undefined {
+/**
+ * What a list of values would have to supply, as alternatives: whole items for one list of an object of the chart, only the
+ * peers of such an item, or the items of new objects.
+ */
+function listItemsToSupply(installed: InstalledChart, { edits: [edit, ...further] }: Remedy): (readonly Json[])[] {
   if (!edit || further.length > 0 || !objectsOfEdit(edit).some(object => installedChartOf(object) === installed))
-    return undefined
-  if ('values' in edit) return edit.items
+    return []
+  if ('values' in edit) return edit.items ? [edit.items] : []
   const [first, ...rest] = edit.changes
-  if (!first || rest.some(({ path }) => path.join() !== first.path.join())) return undefined
-  const items = edit.changes.flatMap(itemsAddedBy)
-  return items.length > 0 && items.every(item => typeof item === 'object') ? items : undefined
+  if (!first || rest.some(({ path }) => path.join() !== first.path.join())) return []
+  return [edit.changes.flatMap(itemsAddedBy), edit.addedPeers ?? []].filter(
+    items => items.length > 0 && items.every(item => typeof item === 'object'),
+  )
 }
 
 /** A template can leave out a key whose list is empty. The change then adds the whole list. */

@@ -53,8 +53,7 @@ export function* askSnapshot<T>(
   options: ExplainOptions,
 ): Task<SnapshotAnswer<T>> {
   const snapshot = snapshotForDeployment(given, options)
-  const choice = yield* chooseClusters(snapshot, { ...query, analyzer: query.analyzer.id }, options)
-  const context = createQueryContext(snapshot, query, options)
+  const { choice, context } = yield* prepareQuery(snapshot, query, options)
   const asked = yield* selectClusters(context, choice)
   const answer = yield* context.ask(asked)
   const gapsByCluster = findGapConditions({ ...choice, clusters: asked }, answer, query)
@@ -85,11 +84,20 @@ export function* askSnapshot<T>(
   }
 }
 
+/** Chooses the clusters that a query is about, and binds it to a function that asks them. */
+export function* prepareQuery<T>(snapshot: Snapshot, query: SnapshotQuery<T>, options: ExplainOptions) {
+  const choice = yield* chooseClusters(snapshot, { ...query, analyzer: query.analyzer.id }, options)
+  return { choice, context: createQueryContext(snapshot, query, options) }
+}
+
 /**
  * Picks the clusters to ask. If the request has happened, these are the alternatives that agree with what was observed.
  * If none does, they are the clusters that agree once something that was left out is applied.
  */
-function* selectClusters<T>({ query, ask }: QueryContext<T>, choice: ClusterChoice): Task<readonly ChosenCluster[]> {
+export function* selectClusters<T>(
+  { query, ask }: QueryContext<T>,
+  choice: ClusterChoice,
+): Task<readonly ChosenCluster[]> {
   const { isObserved, wordFor } = query
   if (!isObserved) return choice.clusters
   const keepAgreeing = function* (clusters: readonly ChosenCluster[], agrees: (value: T) => boolean) {

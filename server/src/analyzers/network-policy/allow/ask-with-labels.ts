@@ -48,14 +48,18 @@ function withSuggestedLabels(
   return suggested
 }
 
-/** A name proves nothing about labels, so these are only shown as an example, and no edit relies on them. */
+/**
+ * The labels of the policy whose name or label the pod's name starts with: "almanac" for "almanac-0". A name proves nothing
+ * about labels, so these are only shown as an example, and no edit relies on them.
+ */
 function suggestLabels(pod: PodEndpoint, { index }: Evaluator): Labels {
   const name = pod.title.slice(pod.title.lastIndexOf('/') + 1)
-  const policies = selectPolicies(pod, index)
-    .map(({ indexed }) => indexed.policy)
-    .filter(({ podSelector }) => podSelector.matchLabels.size > 0)
-  const namesake =
-    policies.find(({ podSelector }) => [...podSelector.matchLabels.values()].includes(name)) ??
-    policies.find(({ metadata }) => metadata.name === name)
-  return namesake?.podSelector.matchLabels ?? new Map([['app.kubernetes.io/name', name]])
+  const lengthInName = (word: string) => (`${name}-`.startsWith(`${word}-`) ? word.length : 0)
+  const namesakes = selectPolicies(pod, index)
+    .map(({ indexed: { policy } }) => ({
+      labels: policy.podSelector.matchLabels,
+      length: Math.max(...[policy.metadata.name, ...policy.podSelector.matchLabels.values()].map(lengthInName)),
+    }))
+    .filter(({ labels, length }) => labels.size > 0 && length > 0)
+  return namesakes.sort((a, b) => b.length - a.length)[0]?.labels ?? new Map([['KEY', 'VALUE']])
 }

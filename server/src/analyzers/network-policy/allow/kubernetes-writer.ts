@@ -23,6 +23,7 @@ export function createKubernetesWriter(denying: DenyingSide, { evaluator, cluste
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
+    peers: peer ? [peer] : [],
     addPorts: indexed =>
       rulesForDirection(indexed.policy, direction)
         .filter(rule => isOnlyForPeer(rule, indexed, denying))

@@ -1,4 +1,5 @@
 /** The first connection that is denied, with the edits that allow it or the reason why there is none. */
+
 import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { ExplainContext } from '../../context.ts'
@@ -10,7 +11,7 @@ import { createEvaluatorForObjects } from '../policy-of.ts'
 import { formatRequestWithLabels, whySubjectIsUnknown } from './ask-with-labels.ts'
 import { listNeededConnections, type NeededConnection } from './needed.ts'
 import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
-import { listConnectionRemedies } from './remedies.ts'
+import { listConnectionRemedies, listCorrectingRemedies, listRemediesInLists } from './remedies.ts'
 import { lacksLabels } from './selectors.ts'
 import { ENDS, findDenyingSides } from './sides.ts'
 import type { EditContext } from './writer.ts'
@@ -41,12 +42,17 @@ function findObstacle(
   if (refusal !== undefined) return { remedies: [], reason: refusal }
   if (sides.length === 0) return undefined
   const missingFact = whyRuleIsUnwritable(needed, sides)
-  if (missingFact !== undefined) return { remedies: [], reason: missingFact }
+  const corrections = listCorrectingRemedies(needed, sides, context, missingFact === undefined)
+  if (missingFact !== undefined) return { remedies: corrections, reason: missingFact }
   // Without the labels of a peer, there is no exact edit.
   const unlabeledSides = SIDES.filter(side => lacksLabels(needed[ENDS[side].subject]))
   const whyInexact = unlabeledSides.length > 0 ? formatRequestWithLabels(needed, unlabeledSides, evaluator) : undefined
   return {
-    remedies: listConnectionRemedies(needed, sides, context),
+    remedies: [
+      ...corrections,
+      ...listConnectionRemedies(needed, sides, context),
+      ...listRemediesInLists(needed, sides, context),
+    ],
     reason: describeDenyingRule(sides, ['Baseline']) ?? whyInexact,
   }
 }

@@ -1,13 +1,58 @@
 /** Joins the edits for the sides that deny a connection, and words their titles. */
+
 import { listAnd } from '../../../base/wording.ts'
 import type { Remedy } from '../../remedy.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { writeDnsLookupRules } from './cilium-writer.ts'
+import { findSideCorrection } from './corrections.ts'
+import { findListedPeerEdit } from './listed-peers.ts'
 import { formatNeededPort, type NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
 import { listSideEdits, type SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
+
+/** Corrects each side that has a mistake. Another side gets its shortest edit, if `canAdd`. */
+export function listCorrectingRemedies(
+  needed: NeededConnection,
+  sides: readonly DenyingSide[],
+  context: EditContext,
+  canAdd: boolean,
+): Remedy[] {
+  const correctionsOfSides = sides.map(side => findSideCorrection(side, context))
+  const corrections = correctionsOfSides.flatMap(correction => correction ?? [])
+  const otherSides = sides.filter((_, index) => !correctionsOfSides[index])
+  if (corrections.length === 0 || (otherSides.length > 0 && !canAdd)) return []
+  const additions =
+    otherSides.length > 0
+      ? joinSides(
+          needed,
+          otherSides.map(side => listExactEdits(side, context)),
+        )
+      : [undefined]
+  return additions.map(addition => ({
+    title: [...corrections.flatMap(({ title, reason }) => [title, reason]), ...(addition ? [addition.title] : [])].join(
+      '. ',
+    ),
+    edits: [...corrections.map(({ edit }) => edit), ...(addition?.edits ?? [])],
+    correction: { mayClose: change => corrections.some(({ mayClose }) => mayClose(change)) },
+  }))
+}
+
+const listExactEdits = (side: DenyingSide, context: EditContext): SideEdit[] =>
+  listSideEdits(side, context).filter(({ reusesPeer }) => !reusesPeer)
+
+/** One more entry in a list of peers, on each side that has one. */
+export function listRemediesInLists(
+  needed: NeededConnection,
+  sides: readonly DenyingSide[],
+  context: EditContext,
+): Remedy[] {
+  const entries = sides.map(side => findListedPeerEdit(side, context))
+  if (entries.every(entry => entry === undefined)) return []
+  const editsOfSides = sides.map((side, index) => [entries[index] ?? listExactEdits(side, context)].flat())
+  return joinSides(needed, editsOfSides).slice(0, 1)
+}
 
 export function listConnectionRemedies(
   needed: NeededConnection,
@@ -25,7 +70,7 @@ export function listConnectionRemedies(
 
 /** They are not ranked by what they open, so none of them may open more than its title says. */
 function usualRemedies(needed: NeededConnection, sides: readonly DenyingSide[], context: EditContext): Remedy[] {
-  const editsOfSides = sides.map(side => listSideEdits(side, context).filter(({ reusesPeer }) => !reusesPeer))
+  const editsOfSides = sides.map(side => listExactEdits(side, context))
   return joinSides(needed, editsOfSides).map(remedy => ({ ...remedy, isUsual: true }))
 }
 

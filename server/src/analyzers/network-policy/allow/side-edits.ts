@@ -77,7 +77,8 @@ function changePolicy(policy: IndexedPolicy, writer: PolicyWriter): SideEdit[] {
   const place = isCiliumPolicy(policy) ? title : `NetworkPolicy ${title}`
   return [
     ...writer.addPorts(policy).map(changes => ({ place, edit: { object, changes }, reusesPeer: true })),
-    ...[...writer.addPeer(policy), writer.addRule(policy)].map(changes => ({ place, edit: { object, changes } })),
+    ...writer.addPeer(policy).map(changes => ({ place, edit: { object, changes } })),
+    { place, edit: { object, changes: writer.addRule(policy), addedPeers: writer.peers ?? [] } },
   ]
 }
 

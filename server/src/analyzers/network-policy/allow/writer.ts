@@ -19,6 +19,8 @@ export interface EditContext {
 export interface PolicyWriter {
   apiVersion: string
   kind: string
+  /** The peers of the new rule, if they are items of one list. */
+  peers?: readonly Json[]
   /** Adds the ports to a rule that is for the peer. */
   addPorts(policy: IndexedPolicy): Change[][]
   /** Adds the peer to a rule that has the ports. */

@@ -1,6 +1,6 @@
 /**
- * The single changes that repair the parts of a rule which match nothing. `check` reports their mistakes, and `explain`
- * names a rule that one of them makes match.
+ * The single changes that repair the parts of a rule which match nothing. `check` reports their mistakes, `explain`
+ * names a rule that one of them makes match, and `allow` makes that change first.
  */
 import type { Change } from '../../../yaml/change.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
@@ -20,7 +20,7 @@ export interface RuleCorrection {
   /** The rule after the change, with only the corrected peer, or only the corrected port. */
   corrected: NetworkPolicyRule
   change: Change
-  /** "app: countre", "port 7410" */
+  /** '"app: countre"', 'port 7410' */
   written: string
   meant: string
   /** `check` warns about it. */
@@ -79,8 +79,8 @@ function correctPeer(
     part: peer,
     corrected: { ...rule, peers: [{ ...peer, [field]: selector && withoutTypo(selector, typo) }] },
     change: writeTypoCorrection(typo),
-    written: formatLabelEntry(typo.written),
-    meant: formatLabelEntry(typo.meant),
+    written: `"${formatLabelEntry(typo.written)}"`,
+    meant: `"${formatLabelEntry(typo.meant)}"`,
     isCertain: mistake.type !== 'pod-typo' || mistake.isCertain,
   }
 }

@@ -2,6 +2,7 @@
 
 import type { Workload } from '../../../cluster/workload.ts'
 import { isLabelKey, isLabelValue } from '../../../kubernetes/names.ts'
+import type { AddedLabels } from '../../../objects/object.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
@@ -37,3 +38,7 @@ export const labelsInWords = (labels: readonly Label[]): string =>
         labels.map(label => `"${formatLabelEntry(label)}"`),
         unquoted,
       )
+
+/** The changes are those of the kustomization. */
+export const spareSelectorsFixes = ({ source }: AddedLabels): FixPlan[] =>
+  source ? [{ title: 'Do not add the labels to selectors', changes: source.sparingSelectors }] : []

@@ -76,14 +76,38 @@ export function rulesOnResource({ model }: IndexedRole, wanted: GrantedRule, wid
 export const rulesOnGroup = ({ rules }: AnyRole, { apiGroups = [] }: GrantedRule): PolicyRule[] =>
   rules.filter(rule => rule.apiGroups.some(group => apiGroups.includes(group)))
 
-/** The role with the most verbs on the resource, and else the one with the most rules. This is what maintainers choose. */
-export function findBestRole(wanted: GrantedRule, roles: readonly IndexedRole[]): IndexedRole | undefined {
+/**
+ * The role that maintainers choose: the one with the most verbs on the resource. If none has it, one with the scope of the
+ * error, and of those the one with the most rules.
+ */
+export function findBestRole(
+  wanted: GrantedRule,
+  roles: readonly IndexedRole[],
+  grantee: Grantee,
+): IndexedRole | undefined {
   const verbsIn = (role: IndexedRole, widen: boolean) =>
     new Set(rulesOnResource(role, wanted, widen).flatMap(({ verbs }) => verbs)).size
   return roles.toSorted(
     (a, b) =>
       verbsIn(b, false) - verbsIn(a, false) ||
       verbsIn(b, true) - verbsIn(a, true) ||
+      Number(hasScopeOfError(b, grantee)) - Number(hasScopeOfError(a, grantee)) ||
       b.model.rules.length - a.model.rules.length,
   )[0]
 }
+
+/** Whether a role is bound to the user in exactly the namespace in which the permission is missing. */
+export const hasScopeOfError = (role: IndexedRole, { user, namespace, index }: Grantee): boolean =>
+  index.boundUser(user).some(({ binding }) => binding.namespace === namespace && index.roleOf(binding).role === role)
+
+/** Whether the user has a verb on the resource of a rule in all namespaces. */
+export const worksEverywhereOn = (wanted: GrantedRule, { user, index }: Grantee): boolean =>
+  index
+    .boundUser(user)
+    .flatMap(({ binding }) => (binding.namespace === '' ? index.grantedRules(binding) : []))
+    .some(
+      ({ rule }) =>
+        rule.resourceNames.length === 0 &&
+        rule.apiGroups.some(group => wanted.apiGroups?.includes(group)) &&
+        rule.resources.some(resource => wanted.resources?.includes(resource)),
+    )

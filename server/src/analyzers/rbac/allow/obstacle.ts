@@ -26,10 +26,11 @@ import {
   type Grantee,
   isPrivateRole,
   subjectOfUser,
+  worksEverywhereOn,
 } from './grantee.ts'
 import { findMissingPermissions } from './needed.ts'
 import { buildNewRoleRemedy } from './new-role.ts'
-import { assignRulesToRoles, type Need } from './program.ts'
+import { adviseToLimitProgram, assignRulesToRoles, type Need } from './program.ts'
 import { buildSubjectRemedies } from './wrong-subject.ts'
 
 const NO_USER = 'It names no user. Add one with --as'
@@ -61,11 +62,12 @@ export function findPermissionObstacle(
 
   const grantee = { user, groups: first.permission.groups, namespace, index }
   const grant = createGrant(grantee, context)
+  const advice = adviseToLimitProgram(first.permission, grantee)
   const remedies = [
     ...buildSubjectRemedies(first.permission, grantee, context.cluster),
     ...(parseServiceAccountUser(user) ? remediesForProgram(needs, grantee, grant) : []),
     ...remediesForRequests(needs, grantee, grant),
-  ]
+  ].map(remedy => ({ ...remedy, advice }))
   return { ...obstacle, remedies, isPromising: text => needs.some(({ permission }) => canGrant(text, permission)) }
 }
 
@@ -80,9 +82,10 @@ function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: Gra
   const inRoles = [...byRole].flatMap(([role, rules]) => (role ? { role, rules } : []))
   const rules = [...byRole.values()].flat()
   // Not every role can be edited, such as one in a downloaded chart.
-  const usual = [...(forNewRole ? [] : grant.inRoles(inRoles)), grant.inNewRole(rules)]
+  const namespace = rules.every(rule => worksEverywhereOn(rule, grantee)) ? '' : grantee.namespace
+  const usual = [...(forNewRole ? [] : grant.inRoles(inRoles)), grant.inNewRole(rules, namespace)]
   const shared = findApplicableRoles(grantee).filter(role => !isPrivateRole(role, grantee))
-  const sharedRole = rules[0] && findBestRole(rules[0], shared)
+  const sharedRole = rules[0] && findBestRole(rules[0], shared, grantee)
   return [
     ...usual.map(remedy => ({ ...remedy, isUsual: true })),
     ...(forNewRole && sharedRole ? grant.inRoles([{ role: sharedRole, rules }]) : []),
@@ -110,7 +113,8 @@ interface Extension {
 /** Makes the remedies that give rules to one user, with their titles and dangers. */
 interface Grant {
   inRoles(extensions: readonly Extension[]): Remedy[]
-  inNewRole(rules: readonly GrantedRule[]): Remedy
+  /** Default: in the namespace in which they are missing. */
+  inNewRole(rules: readonly GrantedRule[], namespace?: string): Remedy
 }
 
 function createGrant(grantee: Grantee, context: ExplainContext): Grant {
@@ -140,9 +144,9 @@ function createGrant(grantee: Grantee, context: ExplainContext): Grant {
     )
     return zipAlternatives(ways).map(edits => ({ title, edits, ...described }))
   }
-  const inNewRole = (rules: readonly GrantedRule[]): Remedy => ({
-    ...buildNewRoleRemedy(rules, rulesInWords(rules), grantee, context),
-    ...describe(rules, grantee.namespace),
+  const inNewRole = (rules: readonly GrantedRule[], namespace = grantee.namespace): Remedy => ({
+    ...buildNewRoleRemedy(rules, rulesInWords(rules), { ...grantee, namespace }, context),
+    ...describe(rules, namespace),
   })
   return { inRoles, inNewRole }
 }

@@ -5,12 +5,25 @@
 
 import type { ApiRequest, GrantedRule } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
+import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
 import { joinGrantedRules } from '../diff/join-rules.ts'
 import { toSingleRule } from '../diff/single-permissions.ts'
 import { authorize } from '../evaluate/decide.ts'
+import { isClusterScopedItem } from '../lint/cluster-scoped.ts'
 import type { IndexedRole } from '../model.ts'
-import { findApplicableRoles, findBestRole, type Grantee, isPrivateRole, rulesOnResource } from './grantee.ts'
+import { toPolicyRule } from '../model.ts'
+import { LEASE_RULE } from '../names.ts'
+import {
+  findApplicableRoles,
+  findBestRole,
+  type Grantee,
+  hasScopeOfError,
+  isPrivateRole,
+  rulesOnResource,
+} from './grantee.ts'
 
 /** A permission that is missing, and the request that needs it. */
 export interface Need {
@@ -24,7 +37,7 @@ export function assignRulesToRoles(
   grantee: Grantee,
 ): Map<IndexedRole | undefined, GrantedRule[]> {
   const roles = findApplicableRoles(grantee).filter(role => isPrivateRole(role, grantee))
-  const byRole = groupBy(needs, ({ permission }) => findBestRole(toSingleRule(permission, false), roles))
+  const byRole = groupBy(needs, ({ permission }) => chooseRole(permission, roles, grantee))
   return new Map(
     Array.from(byRole, ([role, roleNeeds]) => [
       role,
@@ -33,19 +46,50 @@ export function assignRulesToRoles(
   )
 }
 
+/** The Lease of an election is in one namespace, so a role for all namespaces only gets it if it has Leases already. */
+function chooseRole(
+  permission: RequestAttributes,
+  roles: readonly IndexedRole[],
+  grantee: Grantee,
+): IndexedRole | undefined {
+  const wanted = toSingleRule(permission, false)
+  const fits = (role: IndexedRole) => hasScopeOfError(role, grantee) || rulesOnResource(role, wanted).length > 0
+  return findBestRole(wanted, isElection(permission) ? roles.filter(fits) : roles, grantee)
+}
+
+const isElection = ({ resource, verb, namespace }: RequestAttributes): boolean =>
+  resource === 'leases' && namespace !== '' && LEASE_RULE.verbs.includes(verb)
+
 function usualRules(need: Need, role: IndexedRole | undefined, { index }: Grantee): GrantedRule[] {
   const isNamed = need.permission.name !== '' && keepsName(need, role)
   const permission = isNamed ? need.permission : { ...need.permission, name: '' }
   const isMissing = (verb: string) => verb === permission.verb || !authorize({ ...permission, verb }, index).allowed
+  // A request to create an object has no name.
   return verbsThatBelongTogether(permission)
     .filter(isMissing)
-    .map(verb => toSingleRule({ ...permission, verb }, isNamed))
+    .map(verb => toSingleRule({ ...permission, verb }, isNamed && (verb !== 'create' || verb === permission.verb)))
 }
 
-/** An informer lists and then watches. The event recorder of client-go creates an Event, and patches it when it repeats. */
-function verbsThatBelongTogether({ verb, resource, subresource, resourceRequest }: RequestAttributes): string[] {
-  const pairs = [['list', 'watch'], ...(resource === 'events' && subresource === '' ? [['create', 'patch']] : [])]
-  return (resourceRequest ? pairs.find(pair => pair.includes(verb)) : undefined) ?? [verb]
+/**
+ * An informer lists and then watches. The event recorder of client-go creates an Event, and patches it when it repeats. Its
+ * leader election reads, creates and renews a Lease.
+ */
+const VERBS_TOGETHER: readonly { resource?: string; verbs: readonly string[] }[] = [
+  { verbs: ['list', 'watch'] },
+  { resource: 'events', verbs: ['create', 'patch'] },
+  { resource: 'leases', verbs: LEASE_RULE.verbs },
+]
+
+function verbsThatBelongTogether({
+  verb,
+  resource,
+  subresource,
+  resourceRequest,
+}: RequestAttributes): readonly string[] {
+  const group = VERBS_TOGETHER.find(
+    entry => entry.verbs.includes(verb) && (!entry.resource || (entry.resource === resource && subresource === '')),
+  )
+  return resourceRequest && group ? group.verbs : [verb]
 }
 
 /** With these verbs, the name is an identity or a role to act with, and not one of many objects to work on. */
@@ -58,4 +102,16 @@ function keepsName({ request, permission }: Need, role: IndexedRole | undefined)
   const rules = role ? rulesOnResource(role, toSingleRule(permission, false)) : []
   const withVerb = rules.filter(({ verbs }) => verbs.includes(permission.verb))
   return (withVerb.length > 0 ? withVerb : rules).some(({ resourceNames }) => resourceNames.length > 0)
+}
+
+/** A program that asks for all namespaces often has a setting for one. If a role shows that this was meant, that is the better repair. */
+export function adviseToLimitProgram(permission: RequestAttributes, { user, index }: Grantee): string | undefined {
+  if (permission.namespace !== '' || !permission.resourceRequest || !parseServiceAccountUser(user)) return undefined
+  if (isClusterScopedItem(toPolicyRule(toSingleRule(permission, false)), permission.resource)) return undefined
+  const namespaces = [...new Set(index.boundUser(user).map(({ binding }) => binding.namespace))].filter(
+    namespace => namespace !== '' && authorize({ ...permission, namespace }, index).allowed,
+  )
+  if (namespaces.length === 0) return undefined
+  const where = namespaces.includes(FILES_NAMESPACE) ? 'its own namespace' : formatShortList(namespaces, unquoted)
+  return `It is already allowed in ${where}, but the program asks for all namespaces. If you can limit the program, no edit is needed.`
 }

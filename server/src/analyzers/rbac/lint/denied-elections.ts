@@ -1,4 +1,5 @@
 /** Finds the programs that elect a leader, and certainly lack the permissions for its Lease. */
+
 import { groupBy } from '../../../base/group-by.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { readPodTexts } from '../../../cluster/read-containers.ts'
@@ -13,15 +14,8 @@ import type { Grantee } from '../allow/grantee.ts'
 import { indexDeployedRbac } from '../deployed-index.ts'
 import { authorize } from '../evaluate/decide.ts'
 import type { IndexedBinding, LocatedObject, ServiceAccount } from '../model.ts'
-import { RBAC_KINDS } from '../names.ts'
+import { LEASE_RULE, RBAC_KINDS } from '../names.ts'
 import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
-
-/** What the lock of client-go needs. */
-export const LEASE_RULE = {
-  apiGroups: ['coordination.k8s.io'],
-  resources: ['leases'],
-  verbs: ['get', 'create', 'update'],
-}
 
 interface WorkloadElection extends Election {
   workload: Workload

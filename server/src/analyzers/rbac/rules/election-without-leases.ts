@@ -9,9 +9,9 @@ import { defineRule } from '../../rule.ts'
 import { listRoleExtensions } from '../allow/extend-role.ts'
 import { findApplicableRoles, findBestRole, findExactRoles, isPrivateRole } from '../allow/grantee.ts'
 import { listTakenNames } from '../allow/new-role.ts'
-import { type DeniedElection, LEASE_RULE, listDeniedElections } from '../lint/denied-elections.ts'
+import { type DeniedElection, listDeniedElections } from '../lint/denied-elections.ts'
 import { type AnyObject, type IndexedRole, isRoleModel } from '../model.ts'
-import { RBAC_GROUP } from '../names.ts'
+import { LEASE_RULE, RBAC_GROUP } from '../names.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 const OPERATOR = `apiVersion: v1
@@ -94,7 +94,7 @@ function findRoleForLeases({ grantee }: DeniedElection): IndexedRole | undefined
     role => hasRuleForLock(role.model) && isPrivateRole(role, grantee),
   )
   const exactRoles = findExactRoles(grantee).filter(role => lockRoles.includes(role))
-  return findBestRole(LEASE_RULE, exactRoles) ?? findBestRole(LEASE_RULE, lockRoles)
+  return findBestRole(LEASE_RULE, exactRoles, grantee) ?? findBestRole(LEASE_RULE, lockRoles, grantee)
 }
 
 const listFlagPlaces = ({ elections }: DeniedElection): RelatedPath[] =>

@@ -9,7 +9,13 @@ import { formatLabelEntry } from '../../diagnosis/label-typo.ts'
 import { diagnoseSubject, findMissedNamesake } from '../../diagnosis/subject.ts'
 import { CLUSTER_WIDE } from '../../evaluate/policies.ts'
 import { matchSubject } from '../../evaluate/selection.ts'
-import { correctTypoFix, labelsInWords, listSelectingLabels, selectWorkloadFixes } from '../../lint/selector-fixes.ts'
+import {
+  correctTypoFix,
+  labelsInWords,
+  listSelectingLabels,
+  selectWorkloadFixes,
+  spareSelectorsFixes,
+} from '../../lint/selector-fixes.ts'
 import { runningPodOfWorkload } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { isOtherPolicy } from '../../policy-context.ts'
@@ -64,12 +70,8 @@ function reportNamesake(selector: LabelSelector, workload: Workload, report: Rep
 }
 
 /** All policies of a kustomization report the same place in it, so they have one problem together. */
-function reportAddedLabel(
-  label: Label,
-  { source }: AddedLabels,
-  { policy, object }: PolicyContext,
-  report: Report,
-): void {
+function reportAddedLabel(label: Label, addedBy: AddedLabels, { policy, object }: PolicyContext, report: Report): void {
+  const { source } = addedBy
   const data = { label: formatLabelEntry(label) }
   const atSelector = atKey(policy.podSelector.path)
   if (!source) {
@@ -79,6 +81,6 @@ function reportAddedLabel(
   report('added', atKey([...source.path, label[0]]), data, {
     object: source.object,
     related: [{ object, at: atSelector, message: `The selector of NetworkPolicy "${policy.metadata.name}"` }],
-    fixes: [{ title: 'Do not add the labels to selectors', changes: source.sparingSelectors }],
+    fixes: spareSelectorsFixes(addedBy),
   })
 }

@@ -1,0 +1,111 @@
+/** The edits that replace a part which `check` warns about, instead of adding next to it. */
+
+import type { ConnectionChange, ConnectionEnd } from '../../../api/diff.ts'
+import type { LabelSelector } from '../../../objects/selectors.ts'
+import { selectsLabels } from '../../../objects/selectors.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import type { Correction } from '../../remedy.ts'
+import { findRuleCorrection, type RuleCorrection } from '../diagnosis/corrections.ts'
+import { withoutTypo } from '../diagnosis/label-typo.ts'
+import type { SubjectMistake } from '../diagnosis/subject.ts'
+import { diagnoseSubject } from '../diagnosis/subject.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import { correctTypoFix, selectWorkloadFixes, spareSelectorsFixes } from '../lint/selector-fixes.ts'
+import { createContextOfEvaluator, type PolicyInCluster } from '../pod-policies.ts'
+import type { SideEdit } from './side-edits.ts'
+import type { DenyingSide } from './sides.ts'
+import type { EditContext } from './writer.ts'
+
+export interface SideCorrection extends SideEdit, Correction {
+  /** 'Change "app: countre" to "app: counter" in NetworkPolicy shop/web' */
+  title: string
+  /** Why the old value can go. */
+  reason: string
+}
+
+/** The correction after which the policies of one end allow a connection: of a rule, or of the selector of a policy. */
+export function findSideCorrection(
+  denying: DenyingSide,
+  { evaluator, cluster }: EditContext,
+): SideCorrection | undefined {
+  const context = createContextOfEvaluator(evaluator, cluster)
+  const { side, subject } = denying
+  const selecting = evaluator
+    .policies(side, subject)
+    .flatMap(({ indexed, selects }) => (selects === true ? indexed : []))
+  const inCluster = ({ policy, object }: IndexedPolicy) => ({ ...context, policy, object })
+  for (const indexed of selecting) {
+    const correction = correctRule(denying, indexed, inCluster(indexed))
+    if (correction) return correction
+  }
+  for (const indexed of evaluator.index.inNamespace(subject.namespace)) {
+    const correction = selecting.includes(indexed) ? undefined : correctSubject(denying, indexed, inCluster(indexed))
+    if (correction) return correction
+  }
+  return undefined
+}
+
+function correctRule(
+  denying: DenyingSide,
+  indexed: IndexedPolicy,
+  target: PolicyInCluster,
+): SideCorrection | undefined {
+  const { side, subject, peer, ports } = denying
+  const ends = { otherEnd: peer, destination: side === 'egress' ? peer : subject }
+  const [correction] = indexed.policy[side]
+    .flatMap(rule => ports.flatMap(port => findRuleCorrection(rule, { ...ends, port }, target) ?? []))
+    .filter(({ isCertain }) => isCertain)
+  if (!correction) return undefined
+  const { change, written, meant } = correction
+  const place = `NetworkPolicy ${indexed.title}`
+  return {
+    place,
+    title: `Change ${written} to ${meant} in ${place}`,
+    reason: 'port' in correction.part ? `Its pods have no ${written}` : `Nothing in these files has ${written}`,
+    edit: { object: indexed.object, changes: [change] },
+    mayClose: closed => isWithUnseenPods(closed) || closesOnlyPort(closed, correction),
+  }
+}
+
+/** The pods that only the misspelled label selects are in no file. */
+const isWithUnseenPods = ({ from, to }: ConnectionChange): boolean => [from, to].some(isUnseen)
+
+const isUnseen = ({ workloads = [], ranges = [], names = [] }: ConnectionEnd): boolean =>
+  workloads.length + ranges.length + names.length === 0
+
+/** The diagnosis has shown that no destination of the rule serves this port. */
+const closesOnlyPort = ({ before }: ConnectionChange, { part }: RuleCorrection): boolean =>
+  'port' in part && before.every(({ first, last }) => first === part.port && last === part.port)
+
+/** The policy then isolates the pods. If that closes a connection, the edit is left to the quick fix of `check`. */
+function correctSubject(
+  { subject, side }: DenyingSide,
+  indexed: IndexedPolicy,
+  target: PolicyInCluster,
+): SideCorrection | undefined {
+  const { policy, object, title } = indexed
+  const mistake = policy[side].length > 0 ? diagnoseSubject(target) : undefined
+  const fix = mistake && planSubjectFix(mistake, policy.podSelector, subject)
+  if (!fix) return undefined
+  const place = `NetworkPolicy ${title}`
+  return {
+    place,
+    title: `${fix.title} in ${mistake.type === 'added-label' ? 'the kustomization of ' : ''}${place}`,
+    reason: 'It selects no pods in these files',
+    edit: {
+      object: (mistake.type === 'added-label' && mistake.addedBy.source?.object) || object,
+      changes: fix.changes,
+    },
+    mayClose: isWithUnseenPods,
+  }
+}
+
+/** The quick fix of a warning about a policy's own selector, if that was written for this pod. */
+function planSubjectFix(mistake: SubjectMistake, selector: LabelSelector, pod: PodEndpoint): FixPlan | undefined {
+  if (mistake.type === 'added-label') return spareSelectorsFixes(mistake.addedBy)[0]
+  if (mistake.type !== 'pod-typo')
+    return mistake.workload === pod.workload ? selectWorkloadFixes(selector, mistake.workload)[0] : undefined
+  const isForPod = mistake.isCertain && selectsLabels(withoutTypo(selector, mistake.typo), pod.labels)
+  return isForPod ? correctTypoFix(mistake.typo) : undefined
+}

@@ -1,0 +1,74 @@
+/** One more entry in a rule that already lists peers of the same sort. It opens all ports and pods of that rule. */
+import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { type LabelSelector, selectsAll, selectsLabels } from '../../../objects/selectors.ts'
+import type { Change, Json } from '../../../yaml/change.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { opensPort } from '../evaluate/ports.ts'
+import { type NetworkPolicyRule, networkRuleLabel, type Peer } from '../model.ts'
+import { peersPath } from '../parts.ts'
+import { choosePodLabels, lacksLabels, writePodSelector } from './selectors.ts'
+import type { SideEdit } from './side-edits.ts'
+import type { DenyingSide } from './sides.ts'
+import type { EditContext } from './writer.ts'
+
+/** The first such rule of the NetworkPolicies that isolate one end. */
+export function findListedPeerEdit(denying: DenyingSide, context: EditContext): SideEdit | undefined {
+  const { side, subject, peer, ports } = denying
+  if (peer.type === 'address' || peer.hostNetwork || peer.isNamespaceUnknown !== subject.isNamespaceUnknown)
+    return undefined
+  const hasPorts = (rule: NetworkPolicyRule) =>
+    ports.every(({ protocol, port }) => opensPort(rule, protocol, port, side === 'egress' ? peer : subject))
+  for (const { indexed, selects } of context.evaluator.policies(side, subject)) {
+    if (selects !== true || indexed.policy.extension) continue
+    for (const rule of indexed.policy[side].filter(hasPorts)) {
+      const change =
+        peer.namespace === subject.namespace ? addPods(rule, peer, context) : addNamespace(rule, peer, context)
+      const place = `the list of ${side} ${networkRuleLabel(rule)} of NetworkPolicy ${indexed.title}`
+      if (change) return { place, edit: { object: indexed.object, changes: [change] } }
+    }
+  }
+  return undefined
+}
+
+const isList = (peers: readonly Peer[]): boolean => peers.length > 1
+
+const appendPeer = (rule: NetworkPolicyRule, after: readonly Peer[], value: Json): Change => ({
+  op: 'append',
+  path: peersPath(rule),
+  index: (after.at(-1)?.index ?? 0) + 1,
+  value,
+})
+
+function addPods(rule: NetworkPolicyRule, pod: PodEndpoint, { cluster }: EditContext): Change | undefined {
+  const localPeers = rule.peers.filter(({ podSelector, namespaceSelector }) => podSelector && !namespaceSelector)
+  if (lacksLabels(pod)) return undefined
+  const inValues = localPeers.flatMap(({ podSelector }) => addToValues(podSelector, pod.labels) ?? [])
+  if (inValues.length > 0 || !isList(localPeers)) return inValues[0]
+  return appendPeer(rule, localPeers, { podSelector: writePodSelector(choosePodLabels(pod, cluster)) })
+}
+
+function addNamespace(rule: NetworkPolicyRule, pod: PodEndpoint, { cluster }: EditContext): Change | undefined {
+  const admitsPod = ({ podSelector }: Peer) => !podSelector || selectsLabels(podSelector, pod.labels)
+  const [inValues] = rule.peers
+    .filter(admitsPod)
+    .flatMap(({ namespaceSelector }) => addToValues(namespaceSelector, pod.namespaceLabels) ?? [])
+  const namedPeers = rule.peers.filter(({ namespaceSelector }) =>
+    namespaceSelector?.matchLabels.has(NAMESPACE_NAME_LABEL),
+  )
+  if (inValues || !isList(namedPeers)) return inValues
+  const namespaceSelector = { matchLabels: { [NAMESPACE_NAME_LABEL]: pod.namespace } }
+  const listsWholeNamespaces = namedPeers.every(({ podSelector }) => !podSelector || selectsAll(podSelector))
+  if (listsWholeNamespaces || lacksLabels(pod)) return appendPeer(rule, namedPeers, { namespaceSelector })
+  return appendPeer(rule, namedPeers, {
+    namespaceSelector,
+    podSelector: writePodSelector(choosePodLabels(pod, cluster)),
+  })
+}
+
+/** Adds a value to a selector whose only condition is "In". */
+function addToValues(selector: LabelSelector | undefined, labels: PodEndpoint['labels']): Change | undefined {
+  const [requirement, ...others] = selector?.matchExpressions ?? []
+  if (requirement?.operator !== 'In' || others.length > 0 || selector?.matchLabels.size) return undefined
+  const value = labels.get(requirement.key)
+  return value === undefined ? undefined : { op: 'append', path: [...requirement.path, 'values'], value }
+}

@@ -1,0 +1,161 @@
+/** When a mistake is corrected, when a list gets an entry, and at which scope. test/cases/commands/repair has further cases. */
+import assert from 'node:assert/strict'
+import { describe, it } from 'vitest'
+import { type AllowOptions, openWorkspace } from '../../../server/src/index.ts'
+import { denyAll, granted, manifest, service, workload } from './manifests.ts'
+
+function allow(files: Record<string, string>, request: string, options: AllowOptions = {}) {
+  const sources = Object.entries(files).map(([uri, text]) => ({ uri, text }))
+  const { edits, advice = [] } = openWorkspace(sources).allow(request, options)
+  return { titles: edits.map(({ title }) => title), texts: edits.map(edit => edit.files[0]?.text ?? ''), advice }
+}
+
+const policy = (place: string, labels: string, rules: string) =>
+  manifest(
+    'networking.k8s.io/v1',
+    'NetworkPolicy',
+    place,
+    `spec: { podSelector: { matchLabels: { ${labels} } }, ${rules} }`,
+  )
+const pods = (app: string) => `{ podSelector: { matchLabels: { app: ${app} } } }`
+const namespace = (name: string) => `{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ${name} } } }`
+const APPS = workload('shop/counter') + workload('shop/db')
+const REQUEST = 'shop/counter -> shop/db 8080'
+
+describe('a part that check warns about', () => {
+  const TYPO = APPS + policy('shop/db', 'app: db', `ingress: [{ from: [${pods('countre')}] }]`)
+
+  it('is corrected first, and adding next to it is second', () => {
+    assert.deepEqual(allow({ 'a.yaml': TYPO }, REQUEST).titles.slice(0, 2), [
+      'Change "app: countre" to "app: counter" in NetworkPolicy shop/db. Nothing in these files has "app: countre". It also allows shop/counter -> shop/db',
+      'Allow TCP 8080 from shop/counter to shop/db in NetworkPolicy shop/db',
+    ])
+  })
+
+  it('stays with exact', () => {
+    assert.ok(allow({ 'a.yaml': TYPO }, REQUEST, { exact: true }).texts.every(text => text.includes('countre')))
+  })
+
+  it('stays if another overlay has such pods', () => {
+    const files = {
+      'base/kustomization.yaml': 'resources: [a.yaml]',
+      'base/a.yaml': TYPO,
+      'prod/kustomization.yaml': 'resources: [../base]',
+      'test/kustomization.yaml': 'resources: [../base, b.yaml]',
+      'test/b.yaml': workload('shop/countre'),
+    }
+    const { titles } = allow(files, REQUEST, { deployment: 'prod' })
+    assert.ok(titles.length > 0 && !titles.some(title => title.startsWith('Change')))
+  })
+
+  it('stays if it is only information', () => {
+    const text = APPS + policy('shop/db', 'app: db', `ingress: [{ from: [${pods('cuontre')}] }]`)
+    assert.match(allow({ 'a.yaml': text }, REQUEST).titles[0] ?? '', /^Allow/)
+  })
+
+  it('is corrected together with an addition at the other end', () => {
+    const [title] = allow({ 'a.yaml': TYPO + denyAll('shop/out', 'Egress') }, REQUEST).titles
+    assert.match(title ?? '', /^Change "app: countre".*\. Allow TCP 8080 .* in a new NetworkPolicy/)
+  })
+
+  describe('in the selector of the policy', () => {
+    const missing = (rules = '') =>
+      APPS + denyAll('shop/in') + policy('shop/db', 'tier: back', `ingress: [{ from: [${pods('counter')}] }]${rules}`)
+
+    it('is corrected', () => {
+      assert.match(allow({ 'a.yaml': missing() }, REQUEST).titles[0] ?? '', /^Select app: db in NetworkPolicy shop\/db/)
+    })
+
+    it('stays if the policy would then close something', () => {
+      const { titles } = allow({ 'a.yaml': missing(', policyTypes: [Ingress, Egress]') }, REQUEST)
+      assert.match(titles[0] ?? '', /^Allow/)
+    })
+
+    it('is corrected in the kustomization that adds a label', () => {
+      const files = {
+        'kustomization.yaml': 'resources: [a.yaml, policies]',
+        'a.yaml': APPS + denyAll('shop/in'),
+        'policies/kustomization.yaml':
+          'resources: [b.yaml]\nlabels:\n- pairs: { owner: guards }\n  includeSelectors: true\n',
+        'policies/b.yaml': policy('shop/db', 'app: db', 'ingress: [{}]'),
+      }
+      assert.equal(allow(files, REQUEST).texts[0], 'resources: [b.yaml]\nlabels:\n- pairs: { owner: guards }\n')
+    })
+  })
+
+  describe('in a chart', () => {
+    const chart = (port: string) => ({
+      'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+      'values.yaml': 'port: 80\n',
+      'templates/apps.yaml': APPS + service('shop/db', 'db').replace(/port: 80\b/, 'port: {{ .Values.port }}'),
+      'templates/policy.yaml': `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: db, namespace: shop }
+spec:
+  podSelector: { matchLabels: { app: db } }
+  ingress:
+    - ports:
+        - port: ${port}
+`,
+    })
+
+    it('is corrected in the template', () => {
+      assert.match(allow(chart('80'), REQUEST).texts[0] ?? '', /ports:\n +- port: 8080\n$/)
+    })
+
+    it('does not change a value that the Service prints too', () => {
+      const { texts } = allow(chart('{{ .Values.port }}'), REQUEST)
+      assert.ok(texts.length > 0 && !texts.includes('port: 8080\n'))
+    })
+  })
+})
+
+describe('a rule that lists peers of this sort', () => {
+  const titlesFor = (peers: string, request: string) =>
+    allow(
+      {
+        'a.yaml':
+          APPS +
+          workload('shop/cache') +
+          workload('news/feed') +
+          policy('shop/all', '', `ingress: [{ from: [${peers}] }]`),
+      },
+      request,
+    )
+  const IN_LIST = /in the list of ingress rule 1 of NetworkPolicy shop\/all\. It also allows/
+
+  it.each([
+    [`${namespace('a')}, ${namespace('b')}`, 'news/feed', /metadata\.name: news/],
+    [
+      '{ namespaceSelector: { matchExpressions: [{ key: kubernetes.io/metadata.name, operator: In, values: [a] }] } }',
+      'news/feed',
+      /\[a, news\]/,
+    ],
+    [`${pods('a')}, ${pods('b')}`, 'shop/counter', /app: b .*app: counter/s],
+  ])('is offered one more entry, with what else it opens: %s', (peers, source, expected) => {
+    const { titles, texts } = titlesFor(peers, `${source} -> shop/db 8080`)
+    const index = titles.findIndex(title => IN_LIST.test(title))
+    assert.ok(index > 0)
+    assert.match(texts[index] ?? '', expected)
+  })
+})
+
+describe('a program', () => {
+  const WEB = '{ kind: ServiceAccount, name: web, namespace: shop }'
+  const ACCOUNT = manifest('v1', 'ServiceAccount', 'shop/web')
+  const PODS = "{ apiGroups: [''], resources: [pods], verbs: [list] }"
+
+  it('gets the Lease of its election in one namespace, also if it only has a ClusterRole', () => {
+    const [title] = allow(
+      { 'a.yaml': ACCOUNT + granted('web', PODS, WEB).replaceAll('kind: Role', 'kind: ClusterRole') },
+      'get leases lock -n shop --as shop/web',
+    ).titles
+    assert.match(title ?? '', /^Grant get, create and update on leases .* to shop\/web \(new Role\)/)
+  })
+
+  it('can be limited if a Role allows what it asks of all namespaces', () => {
+    const files = { 'a.yaml': ACCOUNT + granted('shop/web', PODS, WEB) }
+    assert.match(allow(files, 'list pods -A --as shop/web').advice.join(), /already allowed in shop.*limit the program/)
+    assert.deepEqual(allow(files, 'list services -A --as shop/web').advice, [])
+  })
+})
