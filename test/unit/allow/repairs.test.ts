@@ -146,11 +146,20 @@ describe('a program', () => {
   const PODS = "{ apiGroups: [''], resources: [pods], verbs: [list] }"
 
   it('gets the Lease of its election in one namespace, also if it only has a ClusterRole', () => {
-    const [title] = allow(
+    const [title, ...others] = allow(
       { 'a.yaml': ACCOUNT + granted('web', PODS, WEB).replaceAll('kind: Role', 'kind: ClusterRole') },
       'get leases lock -n shop --as shop/web',
     ).titles
     assert.match(title ?? '', /^Grant get, create and update on leases .* to shop\/web \(new Role\)/)
+    assert.match(others.join(), /to ClusterRole web \(for all namespaces\)/)
+  })
+
+  it('is told that its binding is rejected', () => {
+    const files = { 'a.yaml': ACCOUNT + granted('shop/web', PODS, WEB).replaceAll('/v1', '/v1beta1') }
+    assert.match(
+      allow(files, 'get pods -n shop --as shop/web').advice.join(),
+      /^kube-apiserver rejects RoleBinding shop\/web/,
+    )
   })
 
   it('can be limited if a Role allows what it asks of all namespaces', () => {

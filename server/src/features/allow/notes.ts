@@ -6,6 +6,9 @@ import { formatDeploymentLines } from '../../api/answer-notes.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { canBeDownloaded, destinationOf } from '../../cluster/gap.ts'
+import { formatKindAndName } from '../../objects/changes.ts'
+import { createBindingTest } from '../../workspace/choice/relevance.ts'
+import { listSubjects } from '../../workspace/choice/subjects.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
@@ -19,9 +22,23 @@ export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly strin
   return [
     ...(yield* adviseOnMarkers(objectEdits, search.start.snapshot, search.options)),
     ...new Set(edit.remedies.flatMap(({ advice }) => advice ?? [])),
+    ...(yield* nameRejectedBindings(search)),
     ...warnOfGeneratedFiles(edit),
     ...nameOtherCopies(otherCopies),
     ...(yield* adviseDownload(edit, search)),
+  ]
+}
+
+/** The role of such a binding would be the better place, as with a version of the API that was removed. */
+function* nameRejectedBindings({ start, questions, options }: Search): Task<string[]> {
+  const bindings = yield* mapTask(questions, function* (question) {
+    const { listRejected } = yield* findAskedCluster(start, question, options)
+    return listRejected().filter(createBindingTest({ subjects: listSubjects(question.requests[0]) }))
+  })
+  const titles = new Set(bindings.flat().map(formatKindAndName))
+  if (titles.size === 0) return []
+  return [
+    `kube-apiserver rejects ${formatShortList([...titles], unquoted)}, so the edit does not use its role. "whichrule check" says why. Fix that first, and ask again.`,
   ]
 }
 

@@ -9,7 +9,7 @@ import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { completedTask, flatMapTask, mapTask, type Task } from '../../base/task.ts'
-import { isBuildError } from '../../cluster/gap.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { findSourcePaths } from '../../workspace/answers/alternatives.ts'
 import { prepareQuery, selectClusters } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
@@ -74,8 +74,8 @@ export interface AskedCluster {
   hasAlternatives: boolean
   /** What denies the first request of the question that is denied. */
   findObstacle(): Obstacle | undefined
-  /** The policies that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
-  countFaults(): number
+  /** The policies, roles and bindings that kube-apiserver rejects. */
+  listRejected(): readonly KubernetesObject[]
 }
 
 /** A question as `explain` asks it, but the answer of a cluster is its obstacle. */
@@ -119,9 +119,7 @@ function* prepareQuestion(snapshot: Snapshot, question: Question, options: Expla
     hasPlace:
       !choice.isEmpty && query.subjects.every(subject => subject.type !== 'account' || isAccountOf(candidate, subject)),
     findObstacle: () => askForObstacle(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options),
-    countFaults: () =>
-      context.admittedIn(candidate).rejected.length +
-      candidate.deployments.flatMap(({ gaps }) => gaps).filter(isBuildError).length,
+    listRejected: () => context.admittedIn(candidate).rejected,
   })
   return { choice, context, toAsked }
 }

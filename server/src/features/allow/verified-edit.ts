@@ -5,6 +5,7 @@ import type { ConnectionChange, Diff, DiffEntry } from '../../api/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { isBuildError } from '../../cluster/gap.ts'
 import { appliedObjects, listPolicyKinds } from '../../workspace/choice/contents.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type ClusterPair, pairClusters } from '../diff/cluster-pairs.ts'
@@ -44,13 +45,17 @@ export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({
 export function* verifyEdit(proposed: ProposedEdit, denial: Denial, search: Search): Task<VerifiedEdit | undefined> {
   const { start, questions, options, isPasted } = search
   const cluster = yield* findAskedCluster(proposed, denial.question, options)
-  if (cluster.countFaults() > denial.cluster.countFaults()) return undefined
+  if (countFaults(cluster) > countFaults(denial.cluster)) return undefined
   if (cluster.findObstacle()?.key === denial.obstacle.key) return undefined
   if (proposed.preference === 'correction' && changesOtherKinds(denial, cluster)) return undefined
   const verified = { ...proposed, alsoOpens: yield* findSideEffects(start, proposed, questions, options) }
   if (isPasted && verified.alsoOpens.permissions.some(isForEveryone)) return undefined
   return closesAny(verified) ? undefined : verified
 }
+
+/** The objects that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
+const countFaults = ({ listRejected, candidate }: AskedCluster): number =>
+  listRejected().length + candidate.deployments.flatMap(({ gaps }) => gaps).filter(isBuildError).length
 
 /** A wrong port can come from a value that the Service and the container print too. Correcting that would move them. */
 function changesOtherKinds({ cluster: before, question }: Denial, after: AskedCluster): boolean {

@@ -24,7 +24,6 @@ import {
   findBestRole,
   findExactRoles,
   type Grantee,
-  isPrivateRole,
   subjectOfUser,
   worksEverywhereOn,
 } from './grantee.ts'
@@ -84,11 +83,11 @@ function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: Gra
   // Not every role can be edited, such as one in a downloaded chart.
   const namespace = rules.every(rule => worksEverywhereOn(rule, grantee)) ? '' : grantee.namespace
   const usual = [...(forNewRole ? [] : grant.inRoles(inRoles)), grant.inNewRole(rules, namespace)]
-  const shared = findApplicableRoles(grantee).filter(role => !isPrivateRole(role, grantee))
-  const sharedRole = rules[0] && findBestRole(rules[0], shared, grantee)
+  // A role that others share, or that is for more namespaces than needed, is offered after a new one.
+  const widerRole = rules[0] && findBestRole(rules[0], findApplicableRoles(grantee), grantee)
   return [
     ...usual.map(remedy => ({ ...remedy, isUsual: true })),
-    ...(forNewRole && sharedRole ? grant.inRoles([{ role: sharedRole, rules }]) : []),
+    ...(forNewRole && widerRole ? grant.inRoles([{ role: widerRole, rules }]) : []),
   ]
 }
 
