@@ -90,6 +90,7 @@ type TestedElsewhere =
   | 'foundFilesLength'
   | 'applications'
   | 'substitutedLength'
+  | 'renamings'
   | 'aggregation'
   | 'listedPermissions'
   | 'resourcePairs'

@@ -9,11 +9,13 @@ export const INPUT_LIMITS = {
   builtObjects: 300_000,
   /** The levels of kustomizations that take in each other, or of applications that apply each other. */
   kustomizationDepth: 50,
+  /** How often kustomizations rename one object. Components that take in each other can double that with each level. */
+  renamings: 200,
   /** The levels of Lists in Lists. Each item has its whole path, so memory grows with the items times the levels. */
   listDepth: 20,
   /** The Kustomizations, HelmReleases and Applications that all entry points reach. Each can apply many others. */
   applications: 10_000,
-  /** The characters that the variables of Flux add to one object. Further values are unknown. */
+  /** The characters that the variables of Flux add to one object, or of a text that a replacement writes. More are unknown. */
   substitutedLength: 100_000,
   /**
    * One rendering of a Helm chart. A step is an action, an item or 16 characters, and all of them take about a second. `depth`

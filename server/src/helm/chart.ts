@@ -2,6 +2,7 @@ import type { RemoteChart } from '../api/download.ts'
 import type { Task } from '../base/task.ts'
 import { compareSemanticVersions, parseSemanticVersion } from '../kubernetes/helm-constraint.ts'
 import { type ChartFiles, createChartLoader, type LoadedChart, loadChartFolder } from './load.ts'
+import type { Dependency } from './metadata.ts'
 import { renderLoadedChart } from './render.ts'
 import type { RepositoryBudget } from './repository-budget.ts'
 import type { ChartFile, Release, Rendering } from './types.ts'
@@ -52,12 +53,15 @@ export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefi
   }
 }
 
+export const isRemoteDependency = ({ repository }: Dependency): boolean =>
+  repository !== '' && !repository.startsWith('file://')
+
 const listVendoredSubcharts = ({ subcharts, dependencies }: LoadedChart): LoadedChart[] =>
   subcharts.filter(
     ({ name, isBorrowed, isArchived }) =>
       !isBorrowed &&
       !isArchived &&
-      dependencies.some(dependency => dependency.name === name && !/^(?:file:\/\/|$)/.test(dependency.repository)),
+      dependencies.some(dependency => dependency.name === name && isRemoteDependency(dependency)),
   )
 
 /** Never throws. */

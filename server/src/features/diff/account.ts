@@ -5,9 +5,12 @@
  * Within a cluster, changed-gaps.ts lists what could not be built, and hidden-changes.ts what could not be switched on.
  */
 
+import { objectsOfDocument } from '../../analyzers/objects.ts'
 import type { NotCompared } from '../../api/diff.ts'
+import { isManifestFileName } from '../../base/file-names.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
-import { otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
+import { formatKindAndName, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { getClusterPart } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
@@ -31,13 +34,14 @@ export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
 
 /**
  * Finds the changed files that no comparison has covered, so that "No change" is never said about them. `compared` are
- * the deployments of all clusters that were compared. With `isSelection`, the user has asked for no others.
+ * the deployments of all clusters that were compared. With a `deployment`, the user has asked for no others.
  */
 export function findUnaccountedFiles(
   snapshots: Versions<Snapshot>,
   compared: Versions<readonly Deployment[]>,
-  isSelection: boolean,
+  { deployment, unreadChanges = [] }: { deployment?: unknown; unreadChanges?: readonly UnreadChange[] },
 ): NotCompared[] {
+  const isSelection = deployment !== undefined
   const { nameOf } = snapshots.after
   const invalid = findChangedFiles(snapshots, 'after').filter(file => isInvalidManifest(file, snapshots))
   const unapplied = VERSIONS.flatMap(version =>
@@ -54,10 +58,40 @@ export function findUnaccountedFiles(
       reason: `${nameOf(path)}, which is invalid YAML`,
       isError: true as const,
     })),
+    ...findChangedFiles(snapshots, 'after').flatMap(file => {
+      const isListed = unreadChanges.some(({ uri }) => uri === file.uri)
+      const reason = isListed ? undefined : findReadingFault(file, snapshots.after)
+      return reason === undefined ? [] : describeUnread({ uri: nameOf(file.path), reason })
+    }),
     ...unapplied.map(({ path }) =>
       describeUnread({ uri: nameOf(path), reason: 'is part of no deployment that is compared' }),
     ),
   ]
+}
+
+/**
+ * Why a changed file was not read as the real tools read it. To be fast, the reading searches texts for the words of the kinds
+ * that it needs. This parses the whole file instead, and so does not share that blind spot.
+ */
+function findReadingFault(file: SourceFile, snapshot: Snapshot): string | undefined {
+  const { charts } = snapshot.project()
+  if (snapshot.memo(listAmbiguousPaths).has(file.path))
+    return 'has a name that cannot be told from that of another file'
+  if (charts.isOfChart(file.path) || !isManifestFileName(file.path)) return undefined
+  const readDocuments = new Set(file.objects().map(({ outer }) => outer))
+  const isHidden = ({ outer, kind = '', apiVersion = '', implied }: KubernetesObject) =>
+    !readDocuments.has(outer) || (!implied && ![kind, apiVersion].every(word => outer.text.includes(word)))
+  const hidden = file
+    .documents()
+    .flatMap(({ uri, document }) => objectsOfDocument(uri, document))
+    .find(object => object.outerPath.length === 0 && isReadByAnswers(object, snapshot) && isHidden(object))
+  return hidden && `has ${formatKindAndName(hidden)} in a form that is not read`
+}
+
+/** A backslash counts as a separator, and the two forms of an accent are one. */
+function listAmbiguousPaths({ files }: Snapshot): ReadonlySet<string> {
+  const filesByPath = groupBy(files.values(), ({ path }) => path)
+  return new Set([...filesByPath].flatMap(([path, sameFiles]) => (sameFiles.length > 1 ? path : [])))
 }
 
 /** An invalid template or kustomization is a gap. */
@@ -69,12 +103,8 @@ function isInvalidManifest(file: SourceFile, { before, after }: Versions<Snapsho
   )
 }
 
-/**
- * Whether a file changes an object that can be applied. A test of Chainsaw only compares objects with its files, and
- * never applies them.
- */
+/** Whether a file changes an object that answers read. */
 function hasChangedObject(file: SourceFile, version: Version, snapshots: Versions<Snapshot>): boolean {
-  if (snapshots[version].project().isAssertion(file.path)) return false
   const counterparts = snapshots[otherVersion(version)].files.get(file.uri)?.objects() ?? []
   return file
     .objects()

@@ -20,6 +20,7 @@ import { isKustomization, resolvePath } from '../../workspace/kustomize/kustomiz
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { listAllGaps } from '../query/deployments.ts'
+import { isReadByAnswers } from './account.ts'
 import { isFileUnchanged } from './cluster-pairs.ts'
 
 export interface ChangedGap {
@@ -138,7 +139,12 @@ const keyOfGap = ({ reason, cause }: Gap): string =>
  */
 function gapsByKey(deployments: readonly Deployment[], snapshot: Snapshot): Map<string, SameGaps> {
   const gaps = deployments.flatMap(deployment =>
-    [...new Set([...deployment.gaps, ...listAllGaps(deployment, snapshot)])].map(gap => ({ gap, deployment })),
+    [
+      ...new Set([
+        ...deployment.gaps,
+        ...listAllGaps(deployment, snapshot, object => isReadByAnswers(object, snapshot)),
+      ]),
+    ].map(gap => ({ gap, deployment })),
   )
   const byKey = new Map<string, SameGaps>()
   for (const { gap, deployment } of gaps) {

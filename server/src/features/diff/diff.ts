@@ -28,6 +28,7 @@ import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import { getClusterPart, placeInNamespace, policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { collectAssumptions } from '../../workspace/deployment.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForDeployment } from '../../workspace/snapshot.ts'
@@ -40,12 +41,15 @@ import {
   isOfHalfDownloadedChart,
   withBuildFailures,
 } from './changed-gaps.ts'
+import { findChangedAddresses, findChangedRemotes } from './changed-sources.ts'
 import { type ClusterPair, pairClusters } from './cluster-pairs.ts'
 import { type ChangedLine, findHiddenChanges } from './hidden-changes.ts'
 import { findJoinedPairs } from './joined-pairs.ts'
 import { withoutOtherNamespaces } from './namespace-scope.ts'
+import { findChangedCopies } from './repeated-objects.ts'
 import { pairStandalonePolicies, type StandalonePair } from './standalone-pairs.ts'
-import { pairValuesFiles } from './values-files.ts'
+import { findUnusedDeployerFields, findUnusedKustomizationFields } from './unused-fields.ts'
+import { pairUnchangedValuesFiles, pairValuesFiles } from './values-files.ts'
 
 export type { UnreadChange } from './account.ts'
 
@@ -69,17 +73,42 @@ export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings
 
 /** Compares each cluster of these files that has a changed deployment. */
 export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
+  const { nameOf } = snapshots.after
   const isSelection = settings.deployment !== undefined
   const allPairs = yield* pairClusters(snapshots, settings)
   const changed = allPairs.filter(pair => !isUnchangedPair(pair))
   const pairs = [...changed, ...(isSelection ? [] : yield* pairValuesFiles(snapshots, allPairs, settings))]
   const compared = mapVersions(version => [...new Set([...allPairs, ...pairs].flatMap(pair => pair[version]))])
+  const ofClusters = joinDiffs(yield* mapTask(pairs, pair => diffWithHidden(snapshots, pair, settings)))
+  const ofFiles = [
+    ...findChangedRemotes(snapshots, ofClusters.notCompared),
+    ...findUnusedKustomizationFields(snapshots),
+  ]
+  const isSelected = ({ deployment }: NotCompared) =>
+    !isSelection ||
+    compared.after.some(({ files }) => [...files].some(path => nameOf(resolvePath(path, '..')) === deployment))
   return joinDiffs([
-    ...(yield* mapTask(pairs, pair => diffWithHidden(snapshots, pair, settings))),
+    ofClusters,
+    isSelection ? {} : yield* diffWithValuesFiles(snapshots, changed, ofClusters, settings),
     ...(yield* mapTask(pairStandalonePolicies(snapshots, pairs, settings), pair => diffStandalone(pair, settings))),
-    { notCompared: findUnaccountedFiles(snapshots, compared, isSelection) },
+    { notCompared: [...ofFiles.filter(isSelected), ...findUnaccountedFiles(snapshots, compared, settings)] },
     { notes: isSelection ? [] : yield* describeUndeployedChanges(snapshots) },
   ])
+}
+
+/** What the changed charts do with their unchanged values files, as far as the `known` diff does not have it. */
+function* diffWithValuesFiles(
+  snapshots: Versions<Snapshot>,
+  changed: readonly ClusterPair[],
+  known: Diff,
+  settings: DiffSettings,
+): Task<Partial<Diff>> {
+  const added: Partial<Diff>[] = []
+  for (const pair of yield* pairUnchangedValuesFiles(snapshots, changed, settings)) {
+    const diff = joinDiffs([yield* diffCluster(snapshots, pair, settings)])
+    added.push(keepNewEntries(diff, joinDiffs([known, ...added]), []))
+  }
+  return joinDiffs(added)
 }
 
 export function hasChanges({ before, after }: Versions<Snapshot>): boolean {
@@ -151,6 +180,15 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
   const ofAnalyzers = drafts
     .flatMap(draft => draft.notCompared ?? [])
     .map(omission => ({ ...omission, deployment: deploymentOf(omission.cause.object) }))
+  const unevaluated = [
+    ...findChangedAddresses(objects, changes, pair.after, snapshots.after),
+    ...findUnusedDeployerFields(objects.after, changes),
+    ...findChangedCopies(pair, snapshots.after),
+  ].map(({ object, reason }) => ({
+    deployment: deploymentOf(object),
+    reason,
+    cause: changes.causes([{ version: 'after', object, path: object.path }])[0],
+  }))
   const place = <Entry>(entries: readonly EntryDraft<Entry>[]) =>
     entries
       .filter(({ causes }) => !isOfHalfDownloadedChart(causes[0], gaps, changes, snapshots[causes[0].version]))
@@ -159,7 +197,7 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
     permissions: place(drafts.flatMap(draft => draft.permissions ?? [])),
     connections: place(drafts.flatMap(draft => draft.connections ?? [])),
     drivers: place(drafts.flatMap(draft => draft.drivers ?? [])),
-    notCompared: [...ofAnalyzers, ...gaps].map(gap => toNotCompared(gap, locationOf)),
+    notCompared: [...ofAnalyzers, ...gaps, ...unevaluated].map(gap => toNotCompared(gap, locationOf)),
     assumptions: assumptions(),
     rejectedCount: compared.flatMap(({ rejected }) => rejected).length,
     notes: compared
@@ -281,7 +319,7 @@ const asNotCompared = ({ deployment, path, line }: ChangedLine): NotCompared => 
 function serializeEffect(entry: DiffEntry | ConnectionChange): string {
   if ('workload' in entry && entry.workload)
     return JSON.stringify([entry.from.name, entry.workload.change, entry.danger])
-  const { location, relatedLocations, dependsOn, ...effect } = entry
+  const { deployment, location, relatedLocations, dependsOn, ...effect } = entry
   return JSON.stringify(effect)
 }
 

@@ -8,6 +8,7 @@ import type { Version, Versions } from '../../objects/changes.ts'
 import {
   findInstallableChart,
   type InstallableChart,
+  isChart,
   toReleaseChoice,
 } from '../../workspace/charts/chart-deployment.ts'
 import { findShareOfKeys, isValuesFileOf } from '../../workspace/charts/values-files.ts'
@@ -17,6 +18,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { findChangedFiles } from './changed-files.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
+import { isFileUnchanged } from './cluster-pairs.ts'
 
 /** Each such file that has changed and that no deployment reads, as its chart with this file. */
 export function* pairValuesFiles(
@@ -25,28 +27,63 @@ export function* pairValuesFiles(
   options: ExplainOptions,
 ): Task<ClusterPair[]> {
   const { charts } = yield* snapshots.after.deployments()
-  const isRead = (path: string) =>
-    pairs.some(({ after }) =>
+  const isUnread = createUnreadTest(pairs, charts)
+  const files = findChangedFiles(snapshots, 'after').filter(isUnread)
+  return yield* mapTask(listUses(files, charts, snapshots.after), use => pairUse(use, snapshots, options))
+}
+
+/** Each changed chart with each such file that has not changed. */
+export function* pairUnchangedValuesFiles(
+  snapshots: Versions<Snapshot>,
+  changed: readonly ClusterPair[],
+  options: ExplainOptions,
+): Task<ClusterPair[]> {
+  const { after } = snapshots
+  const changedCharts = changed.flatMap(pair => pair.after.filter(isChart)).map(({ chart }) => chart)
+  if (changedCharts.length === 0) return []
+  const { charts } = yield* after.deployments()
+  const files = [...after.files.values()]
+    .filter(file => changedCharts.some(chart => isValuesFileOf(chart, file, after.project())))
+    .filter(file => isFileUnchanged(file.path, snapshots))
+    .filter(createUnreadTest([], charts))
+  const uses = listUses(files, charts, after).filter(({ folder }) =>
+    changedCharts.some(chart => chart.folder === folder),
+  )
+  return yield* mapTask(uses, use => pairUse(use, snapshots, options))
+}
+
+/** Whether no deployment has a file as its values already. */
+const createUnreadTest =
+  (pairs: readonly ClusterPair[], charts: readonly InstallableChart[]) =>
+  ({ path }: SourceFile): boolean =>
+    !pairs.some(({ after }) =>
       after.some(({ source, files }) => source !== 'files' && source !== 'chart' && files.has(path)),
-    )
-  const isNamed = (path: string) =>
-    charts.some(({ definition }) => definition.values?.some(file => resolvePath(file) === path))
-  const files = findChangedFiles(snapshots, 'after').filter(({ path }) => !isRead(path) && !isNamed(path))
-  const uses = files.flatMap(file =>
-    chartsReading(file, charts, snapshots.after).map(({ folder }) => ({ file, folder })),
+    ) && !charts.some(({ definition }) => definition.values?.some(file => resolvePath(file) === path))
+
+/** A file of values, and the folder of a chart that reads it. */
+interface ValuesUse {
+  file: SourceFile
+  folder: string
+}
+
+const listUses = (files: readonly SourceFile[], charts: readonly InstallableChart[], snapshot: Snapshot): ValuesUse[] =>
+  distinctBy(
+    files.flatMap(file => chartsReading(file, charts, snapshot).map(({ folder }) => ({ file, folder }))),
+    ({ file, folder }) => `${file.path} ${folder}`,
   )
-  return yield* mapTask(
-    distinctBy(uses, ({ file, folder }) => `${file.path} ${folder}`),
-    function* ({ file, folder }) {
-      const deploy = function* (version: Version) {
-        const project = snapshots[version].project()
-        const values = project.has(file.path) ? [file.uri] : []
-        const chart = findInstallableChart({ name: file.path, helm: folder, values }, true, project, createReuse())
-        return chart ? [yield* chart.deploy(toReleaseChoice(options))] : []
-      }
-      return { before: yield* deploy('before'), after: yield* deploy('after') }
-    },
-  )
+
+function* pairUse(
+  { file, folder }: ValuesUse,
+  snapshots: Versions<Snapshot>,
+  options: ExplainOptions,
+): Task<ClusterPair> {
+  const deploy = function* (version: Version) {
+    const project = snapshots[version].project()
+    const values = project.has(file.path) ? [file.uri] : []
+    const chart = findInstallableChart({ name: file.path, helm: folder, values }, true, project, createReuse())
+    return chart ? [yield* chart.deploy(toReleaseChoice(options))] : []
+  }
+  return { before: yield* deploy('before'), after: yield* deploy('after') }
 }
 
 /** The chart around the file, or else the nearest ones that nothing installs and that know most of its keys. */

@@ -1,12 +1,15 @@
 import type { DeploymentSummary } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
+import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { canBeDownloaded, IN_DEPLOYMENT, listUnknownValues } from '../../cluster/gap.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { collectAssumptions } from '../../workspace/deployment.ts'
-import { formatFolderTitle, resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { listInputsOfUnknownChanges } from '../../workspace/kustomize/build.ts'
+import { formatFolderTitle } from '../../workspace/kustomize/kustomization.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
@@ -19,17 +22,24 @@ export function* loadAllDeployments(snapshot: Snapshot, options: ExplainOptions)
   return [...built, ...rendered]
 }
 
-/** Each gap once, and the changes to policies that only kustomize itself can make. */
-export function listAllGaps({ gaps, resources }: Deployment, { reader, project }: Snapshot): Gap[] {
-  const sourcesIn = (folder: string) =>
-    [project().kustomizationAt(folder)?.object.uri ?? []].flat().map(uri => resolvePath(uri))
+/** Each gap once, and the changes that only kustomize itself can make to the objects that count. Default: to policies. */
+export function listAllGaps(
+  { gaps, resources }: Deployment,
+  { reader, project }: Snapshot,
+  counts = (object: KubernetesObject) => reader.policyOf(object) !== undefined,
+): Gap[] {
+  const inputsIn = memoize((folder: string) => {
+    const kustomization = project().kustomizationAt(folder)
+    return kustomization && listInputsOfUnknownChanges(kustomization, project())
+  })
   const values = new Set(listUnknownValues(gaps))
   const changes = resources.flatMap(({ object, optional }): Gap | [] =>
-    object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && reader.policyOf(object)
+    object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && counts(object)
       ? {
           reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,
-          cause: { type: 'unsupported', paths: sourcesIn(object.changedBy) },
+          cause: { type: 'unsupported' },
           scope: IN_DEPLOYMENT,
+          inputs: inputsIn(object.changedBy),
         }
       : [],
   )

@@ -200,8 +200,10 @@ function findSourceFolder(
   if (['kustomize', 'helm'].some(key => !structAt(source, key).empty))
     return gap(`${path} has no kustomization or chart`)
   // The files of Jsonnet may not have been read.
-  const isJsonnet = !structAt(source, 'directory', 'jsonnet').empty || files.some(file => file.endsWith('.jsonnet'))
-  return isJsonnet ? gap('Jsonnet builds them') : folder
+  const directory = structAt(source, 'directory')
+  const paths = listDirectoryPaths(directory, folder, repository).filter(file => /\.(?:j|lib)sonnet$/.test(file))
+  const isJsonnet = !structAt(directory, 'jsonnet').empty || paths.some(file => file.endsWith('.jsonnet'))
+  return isJsonnet ? gap('Jsonnet builds them', { type: 'unsupported', paths }) : folder
 }
 
 /** Joins the objects of an Application's sources. If several sources have an object, the last one wins. */
@@ -280,11 +282,16 @@ function readLabelScope(kustomize: StructReader): 'selectors' | 'templates' | 'o
   return kustomize.bool('labelIncludeTemplates') ? 'templates' : 'objects'
 }
 
+/** The files and folders in the folder of a source, and with "recurse" those below. */
+function listDirectoryPaths(settings: StructReader, folder: string, { list }: Reading['repository']): string[] {
+  const paths = [...(list(folder) ?? [])]
+  for (const path of settings.bool('recurse') ? paths : []) for (const child of list(path) ?? []) paths.push(child)
+  return paths
+}
+
 /** Reads a source that is a plain folder. A source without a tool applies the manifests of its folder as they are. */
 function readDirectory(settings: StructReader, folder: string, { project, repository, reuse }: Context): Applied {
-  const paths = [...(repository.list(folder) ?? [])]
-  for (const path of settings.bool('recurse') ? paths : [])
-    for (const child of repository.list(path) ?? []) paths.push(child)
+  const paths = listDirectoryPaths(settings, folder, repository)
   const matches = (key: string, path: string) =>
     matchesGlob(settings.text(key).replace(/\*+/g, '**'), path.slice(toFolderPrefix(folder).length))
   const files = paths

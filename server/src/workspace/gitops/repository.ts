@@ -12,7 +12,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { toFolderPrefix } from '../charts/find-charts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
-import { listFolders, listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
+import { hasScheme, listFolders, listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { Project } from '../project.ts'
 import type { SourceFile } from '../source-file.ts'
@@ -36,8 +36,9 @@ export interface Repository {
   inputsOfSource(title: string): GapInput[]
 }
 
+/** `root` is a result of `resolvePath`, and must not be decoded again. */
 export const joinPath = (root: string, path: string): string =>
-  resolvePath(root === '' ? '.' : root.replaceAll('%', '%25'), path)
+  resolvePath(hasScheme(root) ? root.replaceAll('%', '%25') : root || '.', path)
 
 export const isInsideFolder = (path: string, folder: string): boolean =>
   path === folder || path.startsWith(toFolderPrefix(folder))
@@ -89,7 +90,7 @@ function listValuesFolders(sources: readonly StructReader[]): { source: Source; 
     })
 }
 
-const withNestedGenerators = (generator: StructReader): StructReader[] => [
+export const withNestedGenerators = (generator: StructReader): StructReader[] => [
   generator,
   ...['matrix', 'merge'].flatMap(kind => structAt(generator, kind).structs('generators')).flatMap(withNestedGenerators),
 ]
@@ -241,7 +242,7 @@ function listWildcardUses(objects: readonly KubernetesObject[], identifySource: 
   })
 }
 
-const isUrl = (sourceId: string): boolean => sourceId.startsWith('git ')
+const isGitUrl = (sourceId: string): boolean => sourceId.startsWith('git ')
 
 /**
  * Decides which sources can be local, from the paths that exist here. The files can be those of several repositories,
@@ -259,11 +260,11 @@ function weighEvidence(uses: readonly PathUse[]) {
       proofsByRoot
         .get(root)
         ?.map(({ sourceId }) => sourceId)
-        .filter(isUrl) ?? []
+        .filter(isGitUrl) ?? []
     return findUrlsOfRoot(root, provedUrls, usesBySource)
   })
   return {
-    canHaveRoot: (sourceId: string, root: string) => !isUrl(sourceId) || (urlsAt(root)?.includes(sourceId) ?? true),
+    canHaveRoot: (sourceId: string, root: string) => !isGitUrl(sourceId) || (urlsAt(root)?.includes(sourceId) ?? true),
     /** For each root, one item for each path of the source that exists there. undefined if it is another repository. */
     votesFor: memoize((sourceId: string) =>
       collectVotes(usesBySource.get(sourceId) ?? [], () => proofs.some(proof => proof.sourceId === sourceId)),
@@ -281,7 +282,7 @@ function findUrlsOfRoot(
     (url: string) =>
       new Set(usesBySource.get(url)?.flatMap(({ path, roots }) => (roots.includes(root) ? path : []))).size,
   )
-  const urls = [...usesBySource.keys()].filter(isUrl)
+  const urls = [...usesBySource.keys()].filter(isGitUrl)
   const mostPaths = Math.max(...urls.map(countPaths))
   if (mostPaths <= 0) return undefined
   // The repository of another team can have the same layout. So even a proof needs a third of the paths of the best URL.

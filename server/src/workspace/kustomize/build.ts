@@ -12,10 +12,15 @@ import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import { IN_ALL_NAMESPACES, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
 import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { changeFieldAt } from '../../objects/changed-tree.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
 import { identifyInCluster } from '../choice/conflicts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
+import { replaceScalars } from '../gitops/replace-scalars.ts'
 import type { Project } from '../project.ts'
-import { withGeneratedResources } from './generators.ts'
+import { listGeneratorFiles, withGeneratedResources } from './generators.ts'
 import { inflateCharts } from './helm-charts.ts'
 import { formatFolderTitle, type Kustomization, PATCHES, resolvePath } from './kustomization.ts'
 import { renameResource } from './names.ts'
@@ -161,9 +166,19 @@ function identifyInBuild({ object, namespace }: Resource): string | undefined {
 /** The search of the text spares a walk through most objects, which have no word such as "yes" or "off". */
 const asKustomizeReads = memoizeByObject((resource: Resource): Resource => {
   const { root, document } = resource.object
-  if (!/[\s[{,](?:y|n|yes|no|on|off)[ \t]*(?:$|[,:#\]}])/im.test(document.text)) return resource
-  return withRoot(resource, withWordsAsStrings(root))
+  const hasWords = /[\s[{,](?:y|n|yes|no|on|off)[ \t]*(?:$|[,:#\]}])/im.test(document.text)
+  return withRoot(resource, withAnnotationsAsStrings(hasWords ? withWordsAsStrings(root) : root))
 })
+
+/** kustomize keeps annotations of its own in each object, and writes all of them back as strings. */
+function withAnnotationsAsStrings(root: MappingNode): MappingNode {
+  const annotations = nodeAt(root, ['metadata', 'annotations'])
+  if (annotations?.type !== 'mapping') return root
+  const quoted = replaceScalars(annotations, node =>
+    typeof node.value === 'string' ? node : { ...node, value: node.text },
+  )
+  return quoted === annotations ? root : changeFieldAt(root, ['metadata', 'annotations'], () => quoted)
+}
 
 const getLastOptionalCopy = memoizeByObject((resource: Resource) => ({ last: resource }))
 
@@ -198,6 +213,21 @@ function inputsOfChanges(kustomization: Kustomization, { fileAt }: Project): Gap
     ...fieldInputs(kustomization.object, [], fields),
     ...(kustomization.edit ? fieldInputs(kustomization.edit.object, kustomization.edit.patches.path, ['patches']) : []),
     ...kustomization.patches.map(path => ({ name: formatFolderTitle(path), text: fileAt(path)?.text() ?? '' })),
+  ]
+}
+
+/** All that can decide a change which only kustomize knows. Images cannot, unless a configuration names further fields for them. */
+export function listInputsOfUnknownChanges(kustomization: Kustomization, { fileAt }: Project): GapInput[] {
+  const keys = createReader(kustomization.object.root, []).keys()
+  const skippedKeys = ['resources', ...(keys.includes('configurations') ? [] : ['images', 'replicas'])]
+  const paths = [...kustomization.patches, ...listGeneratorFiles(kustomization)]
+  return [
+    ...fieldInputs(
+      kustomization.object,
+      [],
+      keys.filter(key => !skippedKeys.includes(key)),
+    ),
+    ...paths.map(path => ({ name: formatFolderTitle(path), text: fileAt(path)?.text() ?? '' })),
   ]
 }
 
@@ -300,6 +330,7 @@ function* accumulateResources(
   })
   const resourceLists = [...bases.map(base => base.resources), ...optional]
   builder.room -= resourceLists.reduce((sum, { length }) => sum + length, 0)
+  if (before.resources.some(({ names }) => names.length > INPUT_LIMITS.renamings)) builder.room = -1
   if (builder.room < 0) return undefined
   return {
     resources: withGeneratedResources(resourceLists.flat(), kustomization, project.fileAt),

@@ -139,8 +139,12 @@ export const formatFolderTitle = (path: string): string => path.split('/').slice
 
 const createRemoteGap = (url: string, source: RemoteResources | undefined): Gap => ({
   ...createGapForSource(hideCredentials(url.replace(/\?.*/, '')), { type: 'remote', source }),
-  inputs: [versionInput(/[?&](?:ref|version)=([^&]*)/.exec(url)?.[1] ?? '')],
+  inputs: [versionInput(readRevision(url))],
 })
+
+/** "ref" wins over "version": kustomize 5.7, api/internal/git/repospec.go. */
+const readRevision = (url: string): string =>
+  /[?&]ref=([^&]+)/.exec(url)?.[1] ?? /[?&]version=([^&]*)/.exec(url)?.[1] ?? ''
 
 const toRemoteResources = (url: string): RemoteResources | undefined =>
   hasPlaceholder(url) || url.includes('${') ? undefined : { type: 'resources', url }
@@ -215,7 +219,11 @@ const NEEDS_RESOLVING = /[^ -$&-[\]-~]|(?:^|\/)\.\.?(?:\/|$)/
 /** The same for a folder, which can end with a slash. The top of a file system is "file://". */
 export const folderPath = (uri: string): string => resolvePath(uri.replace(/(?<!:\/)\/$/, ''))
 
+/** Only such a URI has an encoding. In a path, "%20" is three characters. A single letter is a drive of Windows. */
+export const hasScheme = (uri: string): boolean => /^[a-z][a-z\d+.-]+:\//i.test(uri)
+
 function decodeUri(uri: string): string {
+  if (!hasScheme(uri)) return uri
   try {
     return decodeURIComponent(uri)
   } catch {

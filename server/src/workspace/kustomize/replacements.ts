@@ -1,5 +1,6 @@
 /** "replacements" copy a field of one object into others: kustomize 5.8, api/filters/replacement. */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
 import { changeFieldAt, createScalarNode, withTextFields } from '../../objects/changed-tree.ts'
 import { isFinalObject } from '../../objects/object.ts'
@@ -208,6 +209,7 @@ function createNewValue(old: Node | undefined, value: Node, options: StructReade
   if (value.type !== 'scalar') return old?.type === 'scalar' || options.text('delimiter') !== '' ? undefined : value
   if (old !== undefined && old.type !== 'scalar') return undefined
   const text = withPart(old?.text ?? '', value.text, options)
+  if (text.length > INPUT_LIMITS.substitutedLength) return undefined
   return typeof old?.value === 'string'
     ? createScalarNode(text, old)
     : { ...createScalarNode(text, old), value: resolvePlainScalar(text) }

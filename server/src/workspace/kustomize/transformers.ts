@@ -5,6 +5,7 @@ import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
 import { isPatchTarget } from './target.ts'
 
+/** They change images, the number of replicas and the names of generated objects, unless they are told other fields. */
 const TRANSFORMERS_WITHOUT_EFFECT = ['ImageTagTransformer', 'ReplicaCountTransformer', 'HashTransformer']
 const METADATA_TRANSFORMERS = new Map([
   ['LabelTransformer', 'labels'],
@@ -18,9 +19,10 @@ const METADATA_TRANSFORMERS = new Map([
 export function applyTransformer(resource: Resource, { root }: Patch, folder: string): Resource {
   const transformer = createReader(root, [])
   const [kind, target] = [transformer.text('kind'), transformer.struct('target')]
-  if (TRANSFORMERS_WITHOUT_EFFECT.includes(kind) || (target && isPatchTarget(target, resource) === false))
-    return resource
+  if (target && isPatchTarget(target, resource) === false) return resource
   const specs = findFieldSpecs(resource, transformer, 'fieldSpecs')
+  if (TRANSFORMERS_WITHOUT_EFFECT.includes(kind))
+    return specs.some(spec => canSpecMatter(resource, spec)) ? withUnknownChange(resource, folder) : resource
   if (kind === 'NamespaceTransformer' && transformer.text('apiVersion') === 'builtin')
     return applyNamespaceTransformer(
       resource,
@@ -38,20 +40,33 @@ export function applyTransformer(resource: Resource, { root }: Patch, folder: st
   return withRoot(resource, withMetadata(resource.object.root, key, [...transformer.textMap(key)]))
 }
 
-const FIELD_LISTS = ['fields', 'fieldSpecs', 'commonLabels', 'templateLabels', 'namespace', 'namePrefix', 'nameSuffix']
+const FIELD_LISTS = [
+  'fields',
+  'fieldSpecs',
+  'commonLabels',
+  'templateLabels',
+  'namespace',
+  'namePrefix',
+  'nameSuffix',
+  'commonAnnotations',
+  'images',
+  'replicas',
+]
 
 /** The resource after an item of "configurations" or "labels", which can name further fields for labels and names. */
 export function applyConfiguration(resource: Resource, { root }: Patch, folder: string): Resource {
   const configuration = createReader(root, [])
   const isChanged = [configuration, ...configuration.items('nameReference').map(({ node }) => createReader(node, []))]
     .flatMap(section => FIELD_LISTS.flatMap(key => findFieldSpecs(resource, section, key)))
-    // Flux's references to generated objects are followed by their written names.
-    .some(
-      spec =>
-        canFieldMatter(resource, spec.text('path')) && !/(?:values|substitute)From\/name$/.test(spec.text('path')),
-    )
+    .some(spec => canSpecMatter(resource, spec))
   return isChanged ? withUnknownChange(resource, folder) : resource
 }
+
+/** Flux's references to generated objects are followed by their written names. */
+const HARMLESS_PATH = /(?:(?:values|substitute)From\/name|\/image|\/replicas)$/
+
+const canSpecMatter = (resource: Resource, spec: StructReader): boolean =>
+  canFieldMatter(resource, spec.text('path')) && !HARMLESS_PATH.test(spec.text('path'))
 
 const findFieldSpecs = (resource: Resource, owner: StructReader, key: string): StructReader[] =>
   owner

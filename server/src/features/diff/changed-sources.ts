@@ -1,0 +1,131 @@
+/**
+ * A source that gets another address or branch hands its objects to whoever controls that. No file shows what they will be,
+ * and a download only shows what a server sent once.
+ */
+
+import type { NotCompared } from '../../api/diff.ts'
+import { hideCredentials } from '../../base/hide-credentials.ts'
+import { remoteSourceOf } from '../../cluster/gap.ts'
+import { formatKindAndName, type ObjectChanges, type Versions } from '../../objects/changes.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { listRemoteDependencies, type RemoteDependency } from '../../workspace/charts/dependencies.ts'
+import { isChartFile } from '../../workspace/charts/find-charts.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import { listSourceAddresses, type SourceAddress } from '../../workspace/gitops/addresses.ts'
+import { listHelmChartItems } from '../../workspace/kustomize/helm-charts.ts'
+import { isKustomization, type Kustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { nodeToValue } from '../../yaml/value.ts'
+import { findChangedFiles } from './changed-files.ts'
+
+export interface ChangedObjectReason {
+  object: KubernetesObject
+  reason: string
+}
+
+/** The objects of Flux and Argo CD in one cluster that read from a new place. A gap that shows the same is not repeated. */
+export function findChangedAddresses(
+  objects: Versions<readonly KubernetesObject[]>,
+  changes: ObjectChanges,
+  deployments: readonly Deployment[],
+  snapshot: Snapshot,
+): ChangedObjectReason[] {
+  const addressesOf = (object: KubernetesObject) => object.memo(listSourceAddresses)
+  const changed = objects.after.filter(object => addressesOf(object).length > 0 && changes.isChanged('after', object))
+  if (changed.length === 0) return []
+  const usedBefore = objects.before.flatMap(addressesOf)
+  const inGaps = serializeGapSources(deployments)
+  return changed.flatMap(object => {
+    const counterpart = changes.counterpart('after', object)
+    const known = counterpart ? addressesOf(counterpart) : usedBefore
+    return addressesOf(object)
+      .filter(source => counterpart !== undefined || !source.isReference)
+      .filter(source => isUnseen(source, known, snapshot) && !inGaps.some(text => isShownIn(text, source)))
+      .map(source => ({ object, reason: `the new source of ${formatKindAndName(object)}: ${formatAddress(source)}` }))
+  })
+}
+
+/** Another tag or commit of a known address is compared if it was downloaded. */
+function isUnseen({ address, revision, remote }: SourceAddress, known: readonly SourceAddress[], snapshot: Snapshot) {
+  const withAddress = known.filter(source => source.address === address)
+  if (withAddress.some(source => source.revision === revision)) return false
+  return withAddress.length === 0 || snapshot.project().downloads.folderOf(remote) === undefined
+}
+
+/** For each gap with inputs, a text with all that it says about its source. */
+const serializeGapSources = (deployments: readonly Deployment[]): string[] =>
+  deployments
+    .flatMap(({ gaps }) => gaps)
+    .flatMap(gap => {
+      const values = gap.inputs?.map(input => ('node' in input ? nodeToValue(input.node) : Object.values(input)))
+      return values ? JSON.stringify([values, remoteSourceOf(gap)]) : []
+    })
+
+const isShownIn = (text: string, { address, revision }: SourceAddress): boolean =>
+  [address, ...revision.split(' ')].every(part => part === '' || text.includes(JSON.stringify(part)))
+
+const formatAddress = ({ address, revision }: SourceAddress): string =>
+  `${hideCredentials(address)}${revision === '' ? '' : ` at ${revision}`}`
+
+/**
+ * The new addresses in kustomizations, and the changed dependencies of charts, that no gap has `listed`: they were
+ * downloaded, or another chart of these files stands in for them.
+ */
+export function findChangedRemotes(snapshots: Versions<Snapshot>, listed: readonly NotCompared[]): NotCompared[] {
+  const { nameOf } = snapshots.after
+  const isListed = (words: string) => listed.some(({ reason }) => reason.includes(words))
+  return findChangedFiles(snapshots, 'after').flatMap(({ path }) => {
+    const folder = resolvePath(path, '..')
+    const reasons = [
+      ...listNewUrls(path, snapshots).map(url => `the new source of ${nameOf(path)}: ${url}`),
+      ...(isChartFile(path) || path.endsWith('requirements.yaml') ? listNewDependencies(folder, snapshots) : [])
+        .filter(({ name }) => !isListed(`dependency ${name} `))
+        .map(
+          ({ name, version, url }) =>
+            `the dependency ${name} ${version} of ${nameOf(path)} from ${hideCredentials(url)}`,
+        ),
+    ]
+    return reasons.map(reason => ({ deployment: nameOf(folder), reason }))
+  })
+}
+
+/** The URLs that a kustomization gets downloaded files from, and that no earlier one at its place had. */
+function listNewUrls(path: string, { before, after }: Versions<Snapshot>): string[] {
+  const folder = resolvePath(path, '..')
+  const kustomization = after.project().kustomizationAt(folder)
+  if (!kustomization || resolvePath(kustomization.object.uri) !== path) return []
+  const earlier = before.project().kustomizationAt(folder)
+  const earlierOnes = earlier ? [earlier] : listKustomizations(before)
+  const knownUrls = new Set(earlierOnes.flatMap(listRemotes).map(({ url }) => url))
+  return listRemotes(kustomization)
+    .filter(({ url, remote }) => !knownUrls.has(url) && after.project().downloads.folderOf(remote) !== undefined)
+    .map(({ url }) => hideCredentials(url))
+}
+
+const listKustomizations = ({ files, project }: Snapshot): Kustomization[] =>
+  [...files.values()].flatMap(
+    ({ path }) => (isKustomization(path) && project().kustomizationAt(resolvePath(path, '..'))) || [],
+  )
+
+/** Each URL is without its revision. */
+const listRemotes = (kustomization: Kustomization) =>
+  [
+    ...kustomization.remote.map(remoteSourceOf),
+    ...listHelmChartItems(kustomization).map(({ remote }) => remote),
+  ].flatMap(remote =>
+    remote ? { remote, url: (remote.type === 'chart' ? remote.repository : remote.url).replace(/\?.*/, '') } : [],
+  )
+
+/** A new version is compared if exactly that version is packaged or was downloaded. A new server never is. */
+function listNewDependencies(folder: string, { before, after }: Versions<Snapshot>): RemoteDependency[] {
+  const [oldChart, chart] = [before, after].map(({ project }) => project().charts.at(folder))
+  const earlierCharts = oldChart
+    ? [oldChart]
+    : [...before.project().charts.folders].flatMap(path => before.project().charts.at(path) ?? [])
+  const earlier = earlierCharts.flatMap(listRemoteDependencies)
+  return (chart ? listRemoteDependencies(chart) : []).filter(({ name, version, url, isAtHand }) => {
+    const withServer = earlier.filter(dependency => dependency.url === url)
+    const isSame = withServer.some(dependency => dependency.name === name && dependency.version === version)
+    return withServer.length === 0 || !(isSame || isAtHand)
+  })
+}

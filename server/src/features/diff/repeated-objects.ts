@@ -1,0 +1,39 @@
+/** An object that a deployment has twice. Either copy can be the one that stays, as when kube-apiserver refuses the other. */
+
+import { groupBy } from '../../base/group-by.ts'
+import { formatKindAndName, type Versions } from '../../objects/changes.ts'
+import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
+import { appliedObjects } from '../../workspace/choice/contents.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { isSameNode } from '../../yaml/same-content.ts'
+import { isReadByAnswers } from './account.ts'
+import type { ChangedObjectReason } from './changed-sources.ts'
+
+/** The objects whose copies differ from each other after the change, unless they are all as they were before. */
+export function findChangedCopies(pair: Versions<readonly Deployment[]>, snapshot: Snapshot): ChangedObjectReason[] {
+  const changed = pair.after.filter(deployment => !pair.before.includes(deployment))
+  const repeated = changed.flatMap(deployment =>
+    [...groupCopies([deployment], snapshot)].filter(([, copies]) => differFromEachOther(copies)),
+  )
+  const earlier = repeated.length > 0 ? groupCopies(pair.before, snapshot) : undefined
+  return repeated.flatMap(([title, copies]) => {
+    const earlierCopies = earlier?.get(title) ?? []
+    const isUnchanged = (copy: KubernetesObject) => earlierCopies.some(({ root }) => isSameNode(root, copy.root))
+    const object = copies.find(copy => !isUnchanged(copy))
+    return object ? { object, reason: `${title}, which is defined more than once` } : []
+  })
+}
+
+/** The labels of the copies of a Namespace add up. */
+function groupCopies(deployments: readonly Deployment[], snapshot: Snapshot) {
+  const objects = deployments
+    .flatMap(appliedObjects)
+    .filter(object => object.kind !== 'Namespace' && isFinalObject(object) && isReadByAnswers(object, snapshot))
+    .filter(object => readObjectName(object).name !== '')
+  return groupBy(objects, object => object.memo(formatKindAndName))
+}
+
+const differFromEachOther = ([first, ...others]: readonly KubernetesObject[]): boolean =>
+  others.some(({ root }) => first && !isSameNode(first.root, root))

@@ -1,0 +1,24 @@
+/** The dependencies that a chart gets from a server. */
+
+import type { Chart } from '../../helm/chart.ts'
+import { isRemoteDependency } from '../../helm/chart.ts'
+import { hasMatchingVersion } from '../../helm/load.ts'
+
+export interface RemoteDependency {
+  name: string
+  /** As written, so it can be a range. */
+  version: string
+  url: string
+  /** A matching version is in charts/ or was downloaded. Another chart of these files with its name does not count. */
+  isAtHand: boolean
+}
+
+export const listRemoteDependencies = ({ loaded }: Chart): RemoteDependency[] =>
+  loaded.dependencies.filter(isRemoteDependency).map(({ name, version, repository }) => ({
+    name,
+    version,
+    url: repository,
+    isAtHand: loaded.subcharts.some(
+      subchart => subchart.name === name && !subchart.isBorrowed && hasMatchingVersion(subchart, version || '*'),
+    ),
+  }))

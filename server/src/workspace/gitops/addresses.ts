@@ -1,0 +1,72 @@
+/** Where the objects of Flux and Argo CD get their files from. */
+
+import type { RemoteSource } from '../../api/download.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
+import { readArgoRepository, readGitRepository } from './git-source.ts'
+import { deployerKindOf, readSpec, structAt } from './kinds.ts'
+import { withNestedGenerators } from './repository.ts'
+
+export interface SourceAddress {
+  /** A URL, or the kind and name of a source of Flux. */
+  address: string
+  /** For Git: the branch, tag or commit. "" is the default branch. A chart's version is an input of its gap instead. */
+  revision: string
+  /** Set if the revision can be downloaded. */
+  remote?: RemoteSource | undefined
+  /** It names a source of Flux, which has an address of its own. */
+  isReference?: boolean
+}
+
+/** Empty for other objects. */
+export function listSourceAddresses(object: KubernetesObject): SourceAddress[] {
+  const spec = readSpec(object)
+  if (object.apiVersion?.startsWith('source.toolkit.fluxcd.io/')) return listOfFluxSource(object, spec)
+  switch (deployerKindOf(object)) {
+    case 'Kustomization':
+      return readReference(spec, 'sourceRef')
+    case 'HelmRelease':
+      return [...readReference(structAt(spec, 'chart', 'spec'), 'sourceRef'), ...readReference(spec, 'chartRef')]
+    case 'FluxInstance':
+      return readAddress(structAt(spec, 'sync'), 'url', 'ref')
+    case 'Application':
+      return listOfApplication(spec)
+    case 'ApplicationSet':
+      return [...listOfApplication(structAt(spec, 'template', 'spec')), ...listOfGenerators(spec)]
+    default:
+      return []
+  }
+}
+
+function listOfFluxSource(object: KubernetesObject, spec: StructReader): SourceAddress[] {
+  const address = spec.text('url') || [spec.text('endpoint'), spec.text('bucketName')].filter(Boolean).join('/')
+  if (address === '') return readReference(spec, 'sourceRef')
+  if (object.kind !== 'GitRepository') return [{ address, revision: '' }]
+  return [{ address, revision: [...spec.textMap('ref').values()].join(' '), remote: readGitRepository(object) }]
+}
+
+function readReference(owner: StructReader, key: string): SourceAddress[] {
+  const reference = owner.struct(key)
+  const name = [reference?.text('namespace'), reference?.text('name')].filter(Boolean).join('/')
+  return reference ? [{ address: `${reference.text('kind')} ${name}`, revision: '', isReference: true }] : []
+}
+
+function readAddress(owner: StructReader, urlKey: string, revisionKey: string): SourceAddress[] {
+  const revision = owner.text(revisionKey)
+  return owner.given(urlKey) ? [{ address: owner.text(urlKey), revision: revision === 'HEAD' ? '' : revision }] : []
+}
+
+function listOfApplication(spec: StructReader): SourceAddress[] {
+  return [structAt(spec, 'source'), ...spec.structs('sources')].flatMap(source => {
+    const isChart = source.given('chart') || source.text('repoURL').startsWith('oci://')
+    return readAddress(source, 'repoURL', 'targetRevision').map(written =>
+      isChart ? { ...written, revision: '' } : { ...written, remote: readArgoRepository(source) },
+    )
+  })
+}
+
+const listOfGenerators = (spec: StructReader): SourceAddress[] =>
+  spec
+    .structs('generators')
+    .flatMap(withNestedGenerators)
+    .flatMap(generator => readAddress(structAt(generator, 'git'), 'repoURL', 'revision'))
