@@ -90,3 +90,20 @@ test('Ctrl-C does not interrupt an action that would leave a temporary file, and
   const { stdout, signal } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   assert.deepEqual([stdout, signal], ['complete\n', 'SIGINT'])
 })
+
+test('a signal during the first write does not keep --fix from the second file', () => {
+  const { run, write, path } = watchWorkspace()
+  write(
+    'signal.cjs',
+    `const fs = require('node:fs')
+    const { renameSync } = fs
+    fs.renameSync = (from, to) => {
+      if (to.endsWith('a.yaml')) process.kill(process.pid, 'SIGTERM')
+      renameSync(from, to)
+    }`,
+  )
+  write('a.yaml')
+  write('b.yaml')
+  const { stdout } = run('NODE_OPTIONS="--require ./signal.cjs" whichrule check --fix a.yaml b.yaml; echo $?')
+  assert.deepEqual([stdout, read(path('a.yaml')), read(path('b.yaml'))], ['143\n', FIXED, FIXED])
+})

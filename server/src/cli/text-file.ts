@@ -7,7 +7,6 @@ import { OutsideError } from '../node/files/boundary.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/decode.ts'
 import { describeSystemError, readStream, TooLargeError } from '../node/files/read-file.ts'
 import { createFile, replaceFile } from '../node/files/replace-file.ts'
-import { runUninterrupted } from '../node/files/uninterrupted.ts'
 import type { StoredCluster } from '../workspace/source-file.ts'
 import { type SourceFile, unreadFile } from '../workspace/source-file.ts'
 import { createInputBudget } from './file-room.ts'
@@ -105,15 +104,14 @@ async function readDescriptor(file: InputFile & { descriptor: number }, { stdin 
 export const streamOfDescriptor = (descriptor: number, stdin: NodeJS.ReadableStream): NodeJS.ReadableStream =>
   descriptor === 0 ? stdin : createReadStream('', { fd: descriptor, highWaterMark: 1_000_000 })
 
-/** Writes a file; returns why that failed, or undefined. */
-export async function writeTextFile(file: TextFile, text: string): Promise<string | undefined> {
+/** Writes a file; returns why that failed, or undefined. Write all files of an edit within one `runUninterrupted`. */
+export function writeTextFile(file: TextFile, text: string): string | undefined {
   const bytesOf = (content: string) => Buffer.from((file.byteOrderMark ? BYTE_ORDER_MARK : '') + content)
   try {
     const { path } = file
     if (path === undefined || !file.writable) throw new Error('it is not a file in UTF-8')
-    await runUninterrupted(() =>
-      file.isNew ? createFile(path, bytesOf(text)) : replaceFile(path, bytesOf(file.text), bytesOf(text)),
-    )
+    if (file.isNew) createFile(path, bytesOf(text))
+    else replaceFile(path, bytesOf(file.text), bytesOf(text))
     return undefined
   } catch (error) {
     return describeSystemError(error)

@@ -5,6 +5,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { allowRequests } from '../../features/allow/allow.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { describeSystemError } from '../../node/files/read-file.ts'
+import { runUninterrupted } from '../../node/files/uninterrupted.ts'
 import { parseCliArguments } from '../arguments.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import { expandDeploymentOption, isExternalDeployment } from '../deployment.ts'
@@ -80,7 +81,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const refusal = values.write && isLog && edit ? whyReviewIsNeeded(edit) : undefined
   if (refusal !== undefined)
     terminal.err(`whichrule: nothing was written, because ${refusal}. Review the patch, and use "git apply".`)
-  else if (values.write) await write(changes, terminal)
+  else if (values.write) await runUninterrupted(() => write(changes, terminal))
   if (format === 'json') await terminal.out(`${JSON.stringify(allowance)}\n`, format)
   else await terminal.out(formatAllowance(allowance, changes, terminal), 'patch')
   const isUnfinished = refusal !== undefined || (values.write && edit?.objects !== undefined)
@@ -110,13 +111,13 @@ function fileAt(uri: string, { group, snapshot }: OpenGroup, { cwd, tree }: Term
 }
 
 /** Only the whole edit is proved, so a failure undoes the changed files. New files come last, and are never deleted. */
-async function write(changes: readonly FileChange[], terminal: Terminal): Promise<void> {
+function write(changes: readonly FileChange[], terminal: Terminal): void {
   const written: FileChange[] = []
   for (const change of changes.toSorted((a, b) => Number(!!a.file.isNew) - Number(!!b.file.isNew))) {
-    const problem = await writeTextFile(change.file, change.text)
+    const problem = writeTextFile(change.file, change.text)
     if (problem !== undefined) {
       for (const { file, text } of written) {
-        if (file.isNew || (await writeTextFile({ ...file, text }, file.text))) terminal.err(`wrote ${file.uri}`)
+        if (file.isNew || writeTextFile({ ...file, text }, file.text)) terminal.err(`wrote ${file.uri}`)
       }
       throw new CommandError(`${change.file.uri} was not written: ${problem}.`)
     }

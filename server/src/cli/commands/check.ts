@@ -5,6 +5,7 @@ import { listOr } from '../../base/wording.ts'
 import { isRootCause } from '../../features/fix/fix-rounds.ts'
 import { fixTexts } from '../../features/fix/fix-texts.ts'
 import { formatMinor, NEWEST } from '../../kubernetes/version.ts'
+import { runUninterrupted } from '../../node/files/uninterrupted.ts'
 import { PRESETS } from '../../rules/presets.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { hasSupportedObjects } from '../../workspace/supported-objects.ts'
@@ -207,10 +208,10 @@ function checkGroup(opened: OpenGroup, { fix, unsafe = false, least }: FixOption
 async function writeFixed(result: GroupResult, terminal: Terminal): Promise<GroupResult> {
   const { group, fixed, rejected } = result
   const files = new Map<string, TextFile>(group.files.map(file => [file.uri, file]))
-  const write = async (source: SourceText): Promise<SourceText> => {
+  const write = (source: SourceText): SourceText => {
     const file = files.get(source.uri)
     if (!file || file.text === source.text) return source
-    const problem = await writeTextFile(file, source.text)
+    const problem = writeTextFile(file, source.text)
     if (problem !== undefined) {
       terminal.fail(`${file.uri} was not fixed: ${problem}.`)
       return { uri: file.uri, text: file.text }
@@ -218,8 +219,7 @@ async function writeFixed(result: GroupResult, terminal: Terminal): Promise<Grou
     for (const title of fixed.get(file.uri) ?? []) terminal.err(`fixed ${file.uri}: ${title}`)
     return source
   }
-  const texts: SourceText[] = []
-  for (const source of result.texts) texts.push(await write(source))
+  const texts = await runUninterrupted(() => result.texts.map(write))
   for (const uri of rejected) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
   const isWritten = texts.every((source, i) => source === result.texts[i])
   return isWritten ? result : { ...result, texts, problems: checkTexts(texts, result, terminal) }
