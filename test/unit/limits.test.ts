@@ -100,6 +100,7 @@ type TestedElsewhere =
   | 'auditLog'
   | 'reachPairs'
   | 'manifestsLength'
+  | 'changedFileLength'
 
 /** For each limit, the result for an input of a size, and what it says above the limit. */
 const CASES: Record<

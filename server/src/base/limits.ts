@@ -36,7 +36,8 @@ export const INPUT_LIMITS = {
   /**
    * One run of `whichrule download`. A server can invent further sources in each answer. `seconds` is for one run of Helm,
    * kubectl or Git, and `bytes` and `files` are for one source after it is unpacked. Of a Git repository, larger files than
-   * `generatorInputBytes` are only kept if they are manifests or in a chart.
+   * `generatorInputBytes` are only kept if they are manifests or in a chart. `totalBytes` is for all sources together, where
+   * each file adds `bytesPerFile`. `messageBytes` is for what a program prints to standard error.
    */
   download: {
     rounds: 10,
@@ -45,6 +46,9 @@ export const INPUT_LIMITS = {
     seconds: 120,
     bytes: 200_000_000,
     files: 20_000,
+    totalBytes: 500_000_000,
+    bytesPerFile: 4_000,
+    messageBytes: 1_000_000,
     generatorInputBytes: 100_000,
   },
   /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. Also the values
@@ -72,6 +76,8 @@ export const INPUT_LIMITS = {
   reachPairs: 2_000_000,
   /** The bytes of a file that is found in a folder. */
   foundFileBytes: 50_000_000,
+  /** The characters of a changed file without the words of a manifest, which a diff parses to be sure. */
+  changedFileLength: 10_000_000,
   /** The characters of all files that the command line finds in folders. Most are only kept as text. */
   foundFilesLength: 500_000_000,
   /**

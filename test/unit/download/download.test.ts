@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { chmodSync, existsSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { test, vi } from 'vitest'
-import type { RemoteChart, RemoteSource } from '../../../server/src/api/download.ts'
+import type { FindDownload, RemoteChart, RemoteSource } from '../../../server/src/api/download.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { cacheFolder, openCache } from '../../../server/src/cache.ts'
 import { openWorkspace } from '../../../server/src/index.ts'
@@ -11,7 +11,12 @@ import { cacheEntriesFolder } from '../../../server/src/node/download/cache.ts'
 import { isLoopbackRegistry } from '../../../server/src/node/download/chart.ts'
 import { downloadRemoteSources } from '../../../server/src/node/download/download.ts'
 import { summarizeFailureReason } from '../../../server/src/node/download/failure-cause.ts'
-import { formatRemoteSource, hostOfSource, isMutableSource } from '../../../server/src/node/download/source.ts'
+import {
+  formatRemoteSource,
+  hostOfSource,
+  isMutableSource,
+  titleOfSource,
+} from '../../../server/src/node/download/source.ts'
 import { storeCacheEntry } from '../../../server/src/node/download/store.ts'
 import { unpackChart } from '../../../server/src/node/download/unpack.ts'
 import { toSafeUrl, validateRemoteChart } from '../../../server/src/node/download/validate.ts'
@@ -99,6 +104,52 @@ test('a run ends if a server invents ever new sources, and says so', async () =>
   const { failed } = await downloadRemoteSources({ folder: useCache(), findMissing })
   assert.equal(failed.length, INPUT_LIMITS.download.rounds + 1)
   assert.match(failed.at(-1)?.reason ?? '', /at most 1,000 sources, in 10 rounds/)
+})
+
+test('all sources of a run share one budget, and the next run continues', async () => {
+  installHelm()
+  const sources = Array.from({ length: 10 }, (_, minor) => ({ ...WEB, version: `1.${minor}.0` }))
+  const findMissing = async (findDownload: FindDownload) => sources.filter(source => !findDownload(source))
+  const options = { folder: useCache(), findMissing, totalBytes: 60_000 }
+  const { downloaded, failed } = await downloadRemoteSources(options)
+  assert.ok(downloaded.length > 0 && failed.length > 0)
+  for (const { reason } of failed) assert.match(reason, /^One run downloads at most 0\.06 MB/)
+  assert.deepEqual((await downloadRemoteSources(options)).failed, [])
+})
+
+test('a program is stopped when its output uses up the budget', async () => {
+  const folder = folderWith({ kubectl: '#!/bin/sh\nexec yes\n' })
+  chmodSync(join(folder, 'kubectl'), 0o755)
+  vi.stubEnv('PATH', folder + delimiter + process.env.PATH)
+  const findMissing = async (): Promise<RemoteSource[]> => [{ type: 'resources', url: 'https://example.com/a.yaml' }]
+  const { failed } = await downloadRemoteSources({ folder: useCache(), findMissing, totalBytes: 1_000_000 })
+  assert.match(failed[0]?.reason ?? '', /^One run downloads at most 1 MB/)
+})
+
+test.each([
+  'x/SECRET',
+  'SECRET/x',
+  '12/SECRET',
+  'SECRET?x',
+  'SECRET#x',
+  'x@SECRET/x',
+  'x@a.b/SECRET',
+  'SECRET x',
+  'x SECRET',
+  'SECRET"\\',
+])('a password with any character is not printed: %s', password => {
+  const source: RemoteSource = { type: 'resources', url: `https://bot:${password}@git.example.com/parts?ref=v1` }
+  assert.match(formatRemoteSource(source), /git\.example\.com\/parts\?ref=v1$/)
+  assert.doesNotMatch(formatRemoteSource(source) + titleOfSource(source), /SECRET/)
+})
+
+test.each([
+  ['https://cdn.example.com/parts@1.0/a.yaml', 'https://cdn.example.com/parts@1.0/a.yaml'],
+  ['oci://registry:5000/web@sha256:ab', 'oci://registry:5000/web@sha256:ab'],
+  ['https://other.example:443/x@github.com/a', 'https://other.example:443/***@github.com/a'],
+  ['https://a:b@other.example/x@github.com/a', 'https://other.example/***@github.com/a'],
+])('an "@" in a path does not hide the host: %s', (url, printed) => {
+  assert.equal(formatRemoteSource({ type: 'resources', url }), printed)
 })
 
 test('reading the cache creates nothing, and an entry is read-only and changes the time of its folder', () => {

@@ -70,6 +70,8 @@ export interface Isolation {
   input?: string | undefined
   timeoutSeconds: number
   signal?: AbortSignal | undefined
+  /** Gets the size of each part of the output. If it throws, the program is stopped. */
+  countBytes?(bytes: number): void
 }
 
 /**
@@ -77,7 +79,7 @@ export interface Isolation {
  * all can be stopped together. Ctrl-C does not reach that group, so the caller has to abort the signal.
  */
 export async function runToolIsolated(program: Tool, args: readonly string[], isolation: Isolation): Promise<Buffer> {
-  const { cwd, env, input, timeoutSeconds, signal } = isolation
+  const { cwd, env, input, timeoutSeconds, signal, countBytes } = isolation
   const { file, PATH } = locateTool(program)
   signal?.throwIfAborted()
   const child = spawn(file, args, {
@@ -99,8 +101,8 @@ export async function runToolIsolated(program: Tool, args: readonly string[], is
   process.on('exit', stop)
   try {
     const [stdout, stderr, [status]] = await Promise.all([
-      readStream(child.stdout, INPUT_LIMITS.download.bytes),
-      readStream(child.stderr, INPUT_LIMITS.download.bytes),
+      readStream(child.stdout, INPUT_LIMITS.download.bytes, countBytes),
+      readStream(child.stderr, INPUT_LIMITS.download.messageBytes),
       once(child, 'close'),
     ])
     if (status === 0) return stdout

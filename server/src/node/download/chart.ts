@@ -17,7 +17,9 @@ export async function downloadChart(chart: RemoteChart, isolation: Isolation): P
   const helm = createHelm(isolation)
   const pull = chart.repository.startsWith('oci://') ? pullFromRegistry : pullFromRepository
   await pull(chart, helm, ['pull', `--destination=${destination}`])
-  return unpackChart(readArchive(destination))
+  const files = unpackChart(readArchive(destination))
+  for (const content of files.values()) isolation.countBytes?.(content.length)
+  return files
 }
 
 type Helm = (args: readonly string[]) => Promise<string>

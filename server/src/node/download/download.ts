@@ -11,6 +11,7 @@ import { formatCount, truncate } from '../../base/wording.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
 import { type Isolation, MissingToolError, RenderError } from '../deployments/run-tool.ts'
 import { runUninterrupted } from '../files/uninterrupted.ts'
+import { createDownloadBudget, type DownloadBudget, OverBudgetError } from './budget.ts'
 import { openDownloadCache, type ToUri } from './cache.ts'
 import { downloadChart } from './chart.ts'
 import { downloadRepository } from './repository.ts'
@@ -31,6 +32,12 @@ export interface DownloadOptions {
   onProgress?(progress: DownloadProgress): void
   /** The time for one run of Helm, kubectl or Git. */
   timeoutSeconds?: number
+  /** The bytes of all sources together. */
+  totalBytes?: number
+}
+
+interface DownloadRun extends DownloadOptions {
+  budget: DownloadBudget
 }
 
 /** It is reported before and after each source. `total` grows when a download names further sources. */
@@ -60,6 +67,7 @@ const OVER_LIMIT = `One run downloads at most ${formatCount(LIMITS.sources)} sou
 export async function downloadRemoteSources(options: DownloadOptions): Promise<DownloadResult> {
   const result: DownloadResult = { downloaded: [], failed: [] }
   const triedKeys = new Set<string>()
+  const budget = createDownloadBudget(options.totalBytes)
   for (let round = 0; !options.signal?.aborted; round++) {
     const untried = await listMissingSources(options, triedKeys)
     if (untried.length === 0) break
@@ -68,7 +76,7 @@ export async function downloadRemoteSources(options: DownloadOptions): Promise<D
     for (const source of batch) triedKeys.add(keyOfSource(source))
     await runUninterrupted(interruption => {
       const signal = AbortSignal.any([interruption, options.signal ?? interruption])
-      return downloadBatch(batch, result, { ...options, signal })
+      return downloadBatch(batch, result, { ...options, signal, budget })
     })
     if (batch.length === untried.length) continue
     result.failed = result.failed.concat(untried.slice(room).map(source => ({ source, reason: OVER_LIMIT })))
@@ -89,7 +97,7 @@ export async function listMissingSources(
   return distinctBy(missing, keyOfSource).filter(isUntried)
 }
 
-async function downloadBatch(batch: RemoteSource[], result: DownloadResult, options: DownloadOptions): Promise<void> {
+async function downloadBatch(batch: RemoteSource[], result: DownloadResult, options: DownloadRun): Promise<void> {
   const { signal, onProgress } = options
   const countFinished = () => result.downloaded.length + result.failed.length
   const total = countFinished() + batch.length
@@ -111,11 +119,19 @@ async function downloadBatch(batch: RemoteSource[], result: DownloadResult, opti
   await Promise.all(Array.from({ length: LIMITS.atOnce }, work))
 }
 
-async function downloadSource(source: RemoteSource, options: DownloadOptions): Promise<void> {
-  const { folder, signal, timeoutSeconds = LIMITS.seconds } = options
+async function downloadSource(source: RemoteSource, options: DownloadRun): Promise<void> {
+  const { folder, signal, budget, timeoutSeconds = LIMITS.seconds } = options
+  // No server is contacted after the budget is used up.
+  budget.spend(0)
   const cwd = mkdtempSync(join(resolve(tmpdir()), 'whichrule-'))
   try {
-    storeCacheEntry(folder, source, await downloadFiles(source, { cwd, signal, timeoutSeconds }))
+    const files = await downloadFiles(source, { cwd, signal, timeoutSeconds, countBytes: budget.spend })
+    budget.spend(files.size * LIMITS.bytesPerFile)
+    storeCacheEntry(folder, source, files)
+  } catch (error) {
+    // A program that is stopped for the budget fails with a message of its own.
+    budget.spend(0)
+    throw error
   } finally {
     removeFolder(cwd)
   }
@@ -128,7 +144,7 @@ function downloadFiles(source: RemoteSource, isolation: Isolation): Promise<Entr
 }
 
 function describeFailure(error: unknown): string {
-  if (error instanceof MissingToolError) return error.message
+  if (error instanceof MissingToolError || error instanceof OverBudgetError) return error.message
   const message = error instanceof Error ? error.message : String(error)
   const details = error instanceof RenderError ? error.details.replace(/^error: /im, '') : ''
   const line = hideCredentials(`${message} ${details}`).replace(/\s+/g, ' ').trim()

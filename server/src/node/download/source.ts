@@ -20,7 +20,7 @@ export function titleOfSource(source: RemoteSource): string {
 
 /** Returns the end of a URL's path. The user and the parameters are left out, because they can have a token. */
 function lastSegmentOf(url: string): string {
-  const [withoutParameters = ''] = url.split(/[?#]/)
+  const [withoutParameters = ''] = hideCredentials(url).split(/[?#]/)
   return withoutParameters.split(/[/@]/).findLast(segment => segment !== '') ?? ''
 }
 

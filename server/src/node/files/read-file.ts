@@ -53,13 +53,18 @@ export function readRegularFile(path: string, limit: number): Buffer {
   }
 }
 
-/** Reads a stream to its end, with a limit. */
-export async function readStream(stream: AsyncIterable<Buffer | string>, limit: number): Promise<Buffer> {
+/** Reads a stream to its end, with a limit. `countBytes` gets the size of each part, and can throw to stop. */
+export async function readStream(
+  stream: AsyncIterable<Buffer | string>,
+  limit: number,
+  countBytes?: (bytes: number) => void,
+): Promise<Buffer> {
   const chunks: Buffer[] = []
   let length = 0
   for await (const chunk of stream) {
     length += chunk.length
     if (length > limit) throw new TooLargeError(limit)
+    countBytes?.(chunk.length)
     chunks.push(Buffer.from(chunk))
   }
   return Buffer.concat(chunks)
