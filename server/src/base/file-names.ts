@@ -41,11 +41,18 @@ const OTHER_TOOLS: readonly (readonly [name: string, file: RegExp])[] = [
 export const findOtherToolByFileName = (name: string): string | undefined =>
   OTHER_TOOLS.find(([, file]) => file.test(name))?.[0]
 
-/** Returns one file of each other tool, which is enough to tell the user that its files are not read. */
+/** Argo CD builds these files, and Whichrule does not. */
+export const isJsonnetFile = (path: string): boolean => /\.(?:jsonnet|libsonnet)$/.test(path)
+
+/** Returns one file of each other tool for each folder, which is enough to tell that the folder has objects that are not read. */
 export function sampleFilesOfOtherTools(paths: readonly string[]): Set<string> {
-  const lastPathByTool = new Map(paths.map(path => [findOtherToolByFileName(path), path]))
-  lastPathByTool.delete(undefined)
-  return new Set(lastPathByTool.values())
+  const samples = new Map<string, string>()
+  for (const path of paths) {
+    const tool = findOtherToolByFileName(path)
+    const folder = path.slice(0, Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\'), 0))
+    if (tool !== undefined) samples.set(`${tool} ${folder}`, path)
+  }
+  return new Set(samples.values())
 }
 
 /** It has no YAML documents, and only matters for its markers. */

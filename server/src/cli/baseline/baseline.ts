@@ -2,6 +2,7 @@
 
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { describeSystemError, TooLargeError } from '../../node/files/read-file.ts'
 import { DISK, type FileTree } from '../../node/files/tree.ts'
@@ -11,11 +12,14 @@ import { findInputFiles, isFoundGoFile, parseFileDescriptor } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import type { Terminal } from '../terminal.ts'
 import { readInputFiles } from '../text-file.ts'
+import { withLineEndsOf } from './line-ends.ts'
 import { type EarlierTree, type Failure, openRevision } from './revision.ts'
 
 const GIT = 'git:'
 
-export interface Baseline extends Terminal, Pick<EarlierTree, 'findChangedSubmodules' | 'findChangeExtent'> {
+export interface Baseline
+  extends Terminal,
+    Pick<EarlierTree, 'findChangedSubmodules' | 'findChangeExtent' | 'findUnseenChanges' | 'listLeftOutFiles'> {
   isFromDisk(path: string): boolean
   /** Whether both versions of a path are one place on the disk, so that it cannot have changed. */
   isSamePlace(path: string): boolean
@@ -39,7 +43,7 @@ export function openBaseline(option: string, input: string | undefined, terminal
   const tree = revision ?? folderTree(resolve(cwd, option), inputPath ?? resolve(cwd), failure)
   const read: FileTree['read'] = (path, limit) => {
     try {
-      return tree.read(path, limit)
+      return adaptLineEnds(tree.read(path, limit), path, terminal.tree)
     } catch (error) {
       if (!(error instanceof TooLargeError))
         failure(`${relative(cwd, path)} cannot be read: ${describeSystemError(error)}.`)
@@ -59,9 +63,20 @@ export function openBaseline(option: string, input: string | undefined, terminal
     },
     findChangedSubmodules: tree.findChangedSubmodules,
     findChangeExtent: tree.findChangeExtent,
+    findUnseenChanges: tree.findUnseenChanges,
+    listLeftOutFiles: tree.listLeftOutFiles,
     requireComplete() {
       if (first) throw first
     },
+  }
+}
+
+/** Gives earlier content the line ends that its file has now, if that can be read. */
+function adaptLineEnds(earlier: Buffer, path: string, current: FileTree): Buffer {
+  try {
+    return withLineEndsOf(current.read(path, INPUT_LIMITS.foundFileBytes), earlier)
+  } catch {
+    return earlier
   }
 }
 
@@ -83,6 +98,8 @@ function folderTree(old: string, input: string, failure: Failure): EarlierTree {
     placeOnDisk: path => realPathOf(DISK, place(path)),
     findChangedSubmodules: () => [],
     findChangeExtent: () => 'paths',
+    findUnseenChanges: () => [],
+    listLeftOutFiles: () => [],
     entries: path => DISK.entries(place(path)),
     read: (path, limit) => DISK.read(place(path), limit),
   }

@@ -1,10 +1,10 @@
 /** Questions about a path that look at both versions of the files. */
 
 import { join, relative } from 'node:path'
-import { isManifestFileName } from '../../base/file-names.ts'
+import { isJsonnetFile, isManifestFileName } from '../../base/file-names.ts'
 import { withForwardSlashes } from '../../node/files/configuration.ts'
 import type { FileTree } from '../../node/files/tree.ts'
-import { isFileAt, joinChildPath, listFilesBelow } from '../../node/files/walk.ts'
+import { type FoundFile, isFileAt, joinChildPath, listFilesBelow } from '../../node/files/walk.ts'
 import { VERSIONS, type Versions } from '../../objects/changes.ts'
 import { CHART_FILE, chartFoldersAround } from '../../workspace/charts/chart-paths.ts'
 import type { FilesToCheck } from '../files-to-check.ts'
@@ -20,8 +20,8 @@ export interface ReadVersions extends Versions<FilesToCheck> {
 
 export const relativeUriOfPath = (path: string, cwd: string): string => withForwardSlashes(relative(cwd, path))
 
-/** The manifests and files of charts in a folder of either version. It does not enter what Git ignores. */
-export function listFilesInBothVersions(folder: string, versions: ReadVersions) {
+/** The files in a folder of either version. It does not enter what Git ignores. */
+export function listAllFilesInBothVersions(folder: string, versions: ReadVersions): FoundFile[] {
   const { isSamePlace } = versions.baseline
   if (isSamePlace(folder)) return []
   return VERSIONS.flatMap(version => {
@@ -29,8 +29,16 @@ export function listFilesInBothVersions(folder: string, versions: ReadVersions) 
     const entries: FileTree['entries'] = path =>
       tree.entries(path).filter(({ name }) => !isSamePlace(joinChildPath(path, name)))
     return tree.typeAt(folder) === 'folder' ? listFilesBelow({ ...tree, entries }, folder, checkPath) : []
-  }).filter(({ path, isFile }) => !isFile || isManifestFileName(path) || isRenderedByHelm(path, versions))
+  })
 }
+
+/** Those of them that are read without being named. */
+export const listFilesInBothVersions = (folder: string, versions: ReadVersions): FoundFile[] =>
+  listAllFilesInBothVersions(folder, versions).filter(({ path, isFile }) => !isFile || isReadInFolder(path, versions))
+
+/** Whether kubectl, Helm, Flux or Argo CD reads a file because it is in their folder. */
+export const isReadInFolder = (path: string, versions: ReadVersions): boolean =>
+  isManifestFileName(path) || isJsonnetFile(path) || isRenderedByHelm(path, versions)
 
 /** Whether Helm makes objects of it. The definitions in crds/ are not read by any answer. */
 export function isRenderedByHelm(path: string, versions: ReadVersions): boolean {

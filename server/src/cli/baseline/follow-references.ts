@@ -53,6 +53,23 @@ export function followFileReferences(versions: ReadVersions): Target[] {
   return [...targets.values()].sort((a, b) => b.path.length - a.path.length)
 }
 
+/** Finds the references in the current files that name one of these paths, whatever its name is. */
+export function findReferencesToFiles(paths: readonly string[], versions: ReadVersions): Target[] {
+  if (paths.length === 0) return []
+  const pathsOf = createPathFinder(versions)
+  const wanted = new Set(paths)
+  const selectRead = (path: string, { isForPlugin }: Reference) =>
+    isForPlugin ? paths.filter(file => isPathWithin(path, file)) : [path].filter(file => wanted.has(file))
+  const referrers = versions.after.groups.flatMap(group => group.files)
+  return referrers.flatMap(referrer =>
+    versions.findReferences(referrer).flatMap(reference =>
+      pathsOf(reference, dirname(resolve(versions.baseline.cwd, referrer.uri)))
+        .flatMap(path => selectRead(path, reference))
+        .map(path => ({ path, reference, referrer: referrer.uri, files: [{ path }] })),
+    ),
+  )
+}
+
 const isWorkTree = (folder: string): boolean => existsSync(join(folder, '.git'))
 
 /** The top of the repository that Flux or Argo CD means can be any folder around the file, within the boundary. */

@@ -23,6 +23,8 @@ export interface Reference {
   reader: 'kustomize' | 'helm' | 'gitops'
   /** It can decide what is deployed without having an object, like a values file. */
   isData?: boolean
+  /** A plugin builds the folder, and can read any file in it. */
+  isForPlugin?: boolean
 }
 
 export type FindReferences = (file: SourceText) => readonly Reference[]
@@ -96,6 +98,7 @@ function referencesOfApplication(spec: StructReader): Reference[] {
     const place = (path: string) => (/^[$/]/.test(path) ? path.replace(/^[^/]*\//, '') : posix.join(folder, path))
     const values = structAt(source, 'helm').texts('valueFiles').map(place)
     const components = structAt(source, 'kustomize').texts('components').map(place)
+    if (source.given('plugin')) return fromTop(folder, true).map(reference => ({ ...reference, isForPlugin: true }))
     return [
       ...(source.given('path') ? [folder, ...components] : []).flatMap(path => fromTop(path)),
       ...values.flatMap(path => fromTop(path, true)),

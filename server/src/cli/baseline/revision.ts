@@ -11,6 +11,7 @@ import { joinChildPath } from '../../node/files/walk.ts'
 import { CHART_FILE } from '../../workspace/charts/chart-paths.ts'
 import type { Terminal } from '../terminal.ts'
 import { type ChangeExtent, findChangeExtent, type TrackedFile } from './change-extent.ts'
+import { findUnseenChanges, type UnseenChange } from './checkout.ts'
 import { openRepository, type Repository, runGitOrFail } from './repository.ts'
 import { openWorkTree, type WorkTree } from './work-tree.ts'
 
@@ -35,6 +36,10 @@ export interface EarlierTree extends FileTree {
   /** The submodules that are now at another commit, and that are not checked out. */
   findChangedSubmodules(): string[]
   findChangeExtent(): ChangeExtent
+  /** The changed files that the disk does not have as they are committed. `canMatter` gets real paths. */
+  findUnseenChanges(canMatter: (path: string) => boolean): UnseenChange[]
+  /** The files that a sparse checkout lacks. They are in neither version. */
+  listLeftOutFiles(): string[]
 }
 
 /** `searched` is the absolute path of the only PATH. */
@@ -77,7 +82,7 @@ interface RevisionSource {
   workTree: WorkTree
   disk: FileTree
   open(folder: string): Repository
-  /** The command reads the whole work tree. For one of its folders, Git's index takes longer to read than the files. */
+  /** The command reads the whole work tree. For one of its folders, it takes too long to look at all other files. */
   isSearchedWhole: boolean
 }
 
@@ -85,6 +90,8 @@ function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedW
   const folders: Folders = new Map()
   const load = (folder: string, commit: string) => addCommit(folders, commit, folder, open(folder))
   const submodules = load(top, commit)
+  const leftOutFiles = [...workTree.index().keys()].filter(workTree.isLeftOut)
+  const leftOutEntries = removeEntries(folders, leftOutFiles)
   function entryAt(path: string): Entry | undefined {
     const [folder, name] = splitPath(path)
     return folders.get(folder)?.get(name)
@@ -99,7 +106,7 @@ function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedW
   const isUnchanged = memoize((path: string) => {
     const entry = entryAt(path)
     if (!entry) return false
-    return (isSearchedWhole && workTree.isRecordedAs(path, entry.id)) || workTree.hasContentOf(path, entry.id)
+    return workTree.isRecordedAs(path, entry.id) || workTree.hasContentOf(path, entry.id)
   })
   const expect = (path: string, { type, id, repository }: Entry) => {
     if (type === 'link' || (type === 'file' && (isManifestFileName(path) || isInChart(dirname(path)))))
@@ -140,6 +147,11 @@ function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedW
     findChangeExtent: once(() =>
       isSearchedWhole ? findChangeExtent(listTrackedFiles(folders), workTree, isUnchanged) : 'paths',
     ),
+    findUnseenChanges(canMatter) {
+      const idAt = (path: string) => (entryAt(path) ?? leftOutEntries.get(path))?.id
+      return findUnseenChanges({ idAt, isUnchanged }, workTree, canMatter)
+    },
+    listLeftOutFiles: () => leftOutFiles,
     isShared: path => isUnchanged(realPath(path)),
     typeAt(path) {
       const real = realPath(path)
@@ -164,6 +176,19 @@ function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedW
       return isUnchanged(real) ? disk.read(real, limit) : entry.repository.read(entry.id, limit)
     },
   }
+}
+
+/** Removes files from the revision, and returns their entries. Submodules stay, because their commits are compared. */
+function removeEntries(folders: Folders, paths: readonly string[]): Map<string, Entry> {
+  const removed = new Map<string, Entry>()
+  for (const path of paths) {
+    const [folder, name] = splitPath(path)
+    const entry = folders.get(folder)?.get(name)
+    if (entry?.type !== 'file' && entry?.type !== 'link') continue
+    removed.set(path, entry)
+    folders.get(folder)?.delete(name)
+  }
+  return removed
 }
 
 /** The files, links and submodules of the revision. */

@@ -1,19 +1,29 @@
-import { basename, join, resolve } from 'node:path'
+/** Accounts for each changed path that the engine cannot account for: it cannot matter, or it is listed as not compared. */
+
+import { basename, join, relative, resolve } from 'node:path'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { mayBeDataFile, PACKAGES_FOLDER } from '../../base/file-names.ts'
+import { isJsonnetFile, mayBeDataFile, PACKAGES_FOLDER } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import type { UnreadChange } from '../../features/diff/diff.ts'
-import { isPathWithin } from '../../node/files/boundary.ts'
+import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { describeSystemError } from '../../node/files/read-file.ts'
 import { mapVersions, VERSIONS, type Version } from '../../objects/changes.ts'
 import { fileOfText, isSameFile, type SourceFile } from '../../workspace/source-file.ts'
 import { mayBeManifest } from '../../workspace/supported-objects.ts'
 import type { FilesToCheck } from '../files-to-check.ts'
-import { isRenderedByHelm, listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from './both-versions.ts'
-import { followFileReferences, type Target } from './follow-references.ts'
+import {
+  isReadInFolder,
+  isRenderedByHelm,
+  listFilesInBothVersions,
+  type ReadVersions,
+  relativeUriOfPath,
+} from './both-versions.ts'
+import { listOtherChangedPaths } from './changed-paths.ts'
+import { findReferencesToFiles, followFileReferences, type Target } from './follow-references.ts'
+import { explainUnreadObjects, findFilesWithUnreadObjects } from './unread-objects.ts'
 
 /** A file that may have changed unnoticed. Its path is absolute. */
 interface Candidate {
@@ -28,15 +38,20 @@ interface Candidate {
 export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
   const { cwd } = versions.baseline
   const targets = followFileReferences(versions)
+  const isInSnapshots = createSnapshotCheck(versions)
+  const otherPaths = listOtherChangedPaths(versions, isInSnapshots)
   const candidates = [
+    ...otherPaths.filter(isJsonnetFile).map(path => ({ path, reason: 'is Jsonnet and is not built' })),
     ...ignoredFiles(versions),
     ...unreadFiles(versions),
     ...targets.flatMap(referencedFiles),
+    ...findReferencesToFiles(otherPaths, versions).flatMap(referencedFiles),
     // The other searches can skip further folders.
     ...filesInSkippedFolders(versions),
   ]
-  const isInSnapshots = createSnapshotCheck(versions)
   const changed = [
+    ...unseenChanges(targets, versions),
+    ...findFilesWithUnreadObjects(versions),
     ...candidates.filter(candidate => !isInSnapshots(candidate.path) && hasChanged(candidate, versions)),
     ...changedSubmodules(targets, versions),
   ]
@@ -72,6 +87,24 @@ function filesInSkippedFolders(versions: ReadVersions): Candidate[] {
   return candidates.flat()
 }
 
+/** Finds the changed files that can matter, and that the checkout does not have as they are committed. */
+function unseenChanges(targets: readonly Target[], versions: ReadVersions): Candidate[] {
+  const { after, baseline } = versions
+  const toRealPath = (path: string) => realPathOf(baseline.tree, path)
+  const folders = [...after.paths, ...targets.map(({ path }) => path)].map(toRealPath)
+  const inputs = after.groups.flatMap(({ files, around }) => [
+    ...files,
+    ...around.filter(({ uri }) => isReadInFolder(resolve(baseline.cwd, uri), versions)),
+  ])
+  const inputPaths = new Set(inputs.map(({ uri }) => toRealPath(resolve(baseline.cwd, uri))))
+  const realCwd = toRealPath(baseline.cwd)
+  const canMatter = (path: string) =>
+    inputPaths.has(path) || (isReadInFolder(path, versions) && folders.some(folder => isPathWithin(folder, path)))
+  return baseline
+    .findUnseenChanges(canMatter)
+    .map(({ path, reason }) => ({ path: resolve(baseline.cwd, relative(realCwd, path)), reason }))
+}
+
 function changedSubmodules(targets: readonly Target[], { after, baseline }: ReadVersions): Candidate[] {
   const places = [...after.paths, ...targets.map(({ path }) => path)]
   return baseline
@@ -101,6 +134,8 @@ function createSnapshotCheck(versions: ReadVersions): (path: string) => boolean 
   )
   return path => {
     if (texts().has(path)) return true
+    // The snapshots only have its name.
+    if (isJsonnetFile(path)) return false
     const [before, after] = [around().before.get(path), around().after.get(path)]
     if (isSameFile(before, after)) return false
     return isRenderedByHelm(path, versions) || ![before, after].some(hasHiddenObjects)
@@ -118,7 +153,8 @@ function hasChanged({ path, problem, isData }: Candidate, versions: ReadVersions
   try {
     const [before, after] = VERSIONS.map(version => contentOf(path, versions[version]))
     if (before === after || (before && after && before.equals(after))) return false
-    return isData || isRenderedByHelm(path, versions) || [before, after].some(content => mayHaveObjects(path, content))
+    if (isData || isJsonnetFile(path) || isRenderedByHelm(path, versions)) return true
+    return [before, after].some(content => mayHaveObjects(path, content))
   } catch {
     return true
   }
@@ -135,5 +171,7 @@ function contentOf(path: string, { reader }: FilesToCheck): Buffer | undefined {
 /** A file over the limit is not searched. */
 function mayHaveObjects(path: string, content: Buffer | undefined): boolean {
   if (content === undefined) return false
-  return content.length > INPUT_LIMITS.foundFileBytes || mayBeManifest({ uri: path, text: decodeText(content).text })
+  if (content.length > INPUT_LIMITS.foundFileBytes) return true
+  const source = { uri: path, text: decodeText(content).text }
+  return mayBeManifest(source) || explainUnreadObjects(source) !== undefined
 }

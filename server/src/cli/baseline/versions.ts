@@ -3,8 +3,10 @@
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Diff } from '../../api/diff.ts'
 import type { CheckOptions } from '../../api/problem.ts'
+import { isManifestFileName } from '../../base/file-names.ts'
 import { isGlob } from '../../config/glob.ts'
 import { diffSnapshots, joinDiffs, type UnreadChange } from '../../features/diff/diff.ts'
+import { isPathWithin } from '../../node/files/boundary.ts'
 import { cacheTreeReads } from '../../node/files/tree.ts'
 import type { Versions } from '../../objects/changes.ts'
 import { withAllFiles } from '../../workspace/snapshot.ts'
@@ -25,6 +27,7 @@ import type { Terminal } from '../terminal.ts'
 import { type Baseline, isTreeBaseline, openBaseline, readBaselineFiles } from './baseline.ts'
 import { openBaselineConfiguration } from './baseline-configuration.ts'
 import { withKustomizeBases } from './bases.ts'
+import { relativeUriOfPath } from './both-versions.ts'
 import { withEarlierTexts } from './earlier-texts.ts'
 import { createReferenceFinder } from './references.ts'
 import { findUnreadChanges } from './unread-changes.ts'
@@ -47,7 +50,7 @@ export async function diffAgainstBaseline(comparison: Comparison, given: Termina
   }
   const versions = await readBothVersions(comparison, baseline, terminal)
   const { before, after, configuration } = versions
-  const notes = describeUntrackedFiles(after.groups, baseline)
+  const notes = [...describeUntrackedFiles(after.groups, baseline), ...describeSparseCheckout(after.paths, baseline)]
   const unreadChanges = [...configuration.findChanges(after.paths), ...findUnreadChanges(versions)]
   const diff = compare({ before: before.groups, after: after.groups }, comparison, terminal, unreadChanges)
   baseline.requireComplete()
@@ -62,6 +65,16 @@ function describeUntrackedFiles(groups: readonly FileGroup[], baseline: Baseline
   const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, unquoted)}.`
   if (untracked.length === files.length) throw new CommandError(`nothing to compare. ${note}`)
   return [`${note} They count as unchanged.`]
+}
+
+/** The note about manifests in PATH that are in neither version, and so in no answer. */
+function describeSparseCheckout(paths: readonly string[], baseline: Baseline): string[] {
+  const uris = baseline
+    .listLeftOutFiles()
+    .filter(file => isManifestFileName(file) && paths.some(path => isPathWithin(baseline.tree.realPath(path), file)))
+    .map(file => relativeUriOfPath(file, baseline.cwd))
+  if (uris.length === 0) return []
+  return [`The sparse checkout lacks these files, so neither version has them: ${formatShortList(uris, unquoted)}.`]
 }
 
 /** For a baseline that is a revision or a folder. */

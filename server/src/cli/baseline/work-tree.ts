@@ -4,12 +4,13 @@
  */
 
 import { createHash } from 'node:crypto'
-import { lstatSync, statSync } from 'node:fs'
+import { existsSync, lstatSync, statSync } from 'node:fs'
 import { sep } from 'node:path'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import type { FileTree } from '../../node/files/tree.ts'
 import { joinChildPath } from '../../node/files/walk.ts'
+import { withLineFeeds } from './line-ends.ts'
 import type { Repository } from './repository.ts'
 
 export interface WorkTree {
@@ -17,8 +18,12 @@ export interface WorkTree {
   index(): ReadonlyMap<string, IndexEntry>
   /** Whether Git has recorded the file as this blob, and it was not touched since. The file is not read. */
   isRecordedAs(path: string, id: string): boolean
-  /** Whether the file can be read, and is this blob. */
+  /** Whether the file can be read, and is this blob apart from its line ends. */
   hasContentOf(path: string, id: string): boolean
+  /** Whether a sparse checkout lacks a file of the index. */
+  isLeftOut(path: string): boolean
+  /** Returns those of the files whose attributes make Git change more than their line ends. No filter runs for this. */
+  selectConvertedFiles(paths: readonly string[]): string[]
   /** Those that Git ignores do not count. */
   hasUntrackedFiles(): boolean
 }
@@ -27,6 +32,8 @@ export interface WorkTree {
 interface IndexEntry {
   id: string
   isSubmodule: boolean
+  /** Git calls it skip-worktree. */
+  isSkipped: boolean
   changedAt: number
   modifiedAt: number
   size: number
@@ -52,13 +59,17 @@ export function openWorkTree(top: string, indexFile: string, repository: Reposit
     index,
     hasUntrackedFiles: () =>
       repository.run(['ls-files', '--others', '--exclude-standard', '--directory', '--no-empty-directory']).length > 0,
+    isLeftOut: path => index().get(path)?.isSkipped === true && !existsSync(path),
+    selectConvertedFiles: paths => (paths.length === 0 ? [] : selectByConversion(paths, repository)),
     isRecordedAs(path, id) {
       const entry = index().get(path)
       return entry?.id === id && isUntouched(path, entry)
     },
     hasContentOf(path, id) {
       try {
-        return hashBlob(tree.read(path, INPUT_LIMITS.foundFileBytes), id.length === 40 ? 'sha1' : 'sha256') === id
+        const content = tree.read(path, INPUT_LIMITS.foundFileBytes)
+        const algorithm = id.length === 40 ? 'sha1' : 'sha256'
+        return hashBlob(content, algorithm) === id || hashBlob(withLineFeeds(content), algorithm) === id
       } catch {
         return false
       }
@@ -66,17 +77,30 @@ export function openWorkTree(top: string, indexFile: string, repository: Reposit
   }
 }
 
-/** "MODE ID STAGE\tNAME", and then lines with times as "SECONDS:NANOSECONDS". If Git changes these lines, all files are hashed. */
-const INDEX_ENTRY = /(\d{6}) (\w+) \d\t([^\0]+)\0(?: +ctime: (\d+):(\d+)\s+mtime: (\d+):(\d+)\n.*\n.*\n +size: (\d+))?/g
+const CONVERTING_ATTRIBUTES = ['filter', 'working-tree-encoding', 'ident']
+
+/** Returns the paths that have one of these attributes. Git prints the path, the attribute and its value for each. */
+function selectByConversion(paths: readonly string[], repository: Repository): string[] {
+  const input = paths.map(path => `${path}\0`).join('')
+  const output = repository.run(['check-attr', '-z', '--stdin', ...CONVERTING_ATTRIBUTES], input).toString()
+  const attributes = [...output.matchAll(/([^\0]*)\0([^\0]*)\0([^\0]*)\0/g)]
+  const converting = attributes.filter(([, , , value = '']) => !/^(?:unspecified|unset|utf-?8)$/i.test(value))
+  return [...new Set(converting.map(([, path = '']) => path))]
+}
+
+/** "TAG MODE ID STAGE\tNAME", and then lines with times as "SECONDS:NANOSECONDS". If Git changes these lines, all files are hashed. */
+const INDEX_ENTRY =
+  /(\S) (\d{6}) (\w+) \d\t([^\0]+)\0(?: +ctime: (\d+):(\d+)\s+mtime: (\d+):(\d+)\n.*\n.*\n +size: (\d+))?/g
 
 function readIndex(top: string, repository: Repository): Map<string, IndexEntry> {
   const index = new Map<string, IndexEntry>()
-  const listing = repository.run(['ls-files', '--stage', '--debug', '-z']).toString()
+  const listing = repository.run(['ls-files', '-t', '--stage', '--debug', '-z']).toString()
   for (const match of listing.matchAll(INDEX_ENTRY)) {
-    const [, mode, id = '', name = '', changedSeconds, changedNanos, modifiedSeconds, modifiedNanos, size] = match
+    const [, tag, mode, id = '', name = '', changedSeconds, changedNanos, modifiedSeconds, modifiedNanos, size] = match
     index.set(joinChildPath(top, name.replaceAll('/', sep)), {
       id,
       isSubmodule: mode === '160000',
+      isSkipped: tag === 'S',
       changedAt: toMilliseconds(changedSeconds, changedNanos),
       modifiedAt: toMilliseconds(modifiedSeconds, modifiedNanos),
       size: Number(size),
