@@ -109,12 +109,24 @@ async function readCommit({ id, files, seen }: Commit, repository: Repository, o
   }
 }
 
-/** A template can read any file of its chart. */
+/** A template can read any file of its chart, and a kustomization any file that it names. */
 async function thoseThatMatter(uris: readonly string[]): Promise<readonly string[]> {
   if (uris.every(isManifestFileName)) return uris
-  const chartUris = await workspace.findFiles('**/Chart.yaml', '**/node_modules/**').then(undefined, () => [])
+  const [chartUris, kustomizations] = await Promise.all([findFiles('**/Chart.yaml'), readKustomizations()])
   const { chartFileOf } = findChartFolders([...chartUris.map(String), ...uris])
-  return uris.filter(uri => isManifestFileName(uri) || chartFileOf(uri) !== undefined)
+  // The server drops a file whose name only happens to appear.
+  const mayBeNamed = (uri: string) => kustomizations.includes(Uri.parse(uri).path.replace(/.*\//, ''))
+  return uris.filter(uri => isManifestFileName(uri) || chartFileOf(uri) !== undefined || mayBeNamed(uri))
+}
+
+const findFiles = async (glob: string): Promise<Uri[]> =>
+  await workspace.findFiles(glob, '**/node_modules/**').then(undefined, () => [])
+
+/** Returns all saved kustomizations of the workspace as one text. */
+async function readKustomizations(): Promise<string> {
+  const uris = await findFiles('**/{kustomization.yaml,kustomization.yml,Kustomization}')
+  const contents = await Promise.all(uris.map(uri => workspace.fs.readFile(uri).then(undefined, () => undefined)))
+  return contents.map(content => new TextDecoder().decode(content)).join('\n')
 }
 
 async function contentIn(repository: Repository, commit: string, uri: string): Promise<FileContent> {
