@@ -23,7 +23,7 @@ import {
 } from './both-versions.ts'
 import { listOtherChangedPaths } from './changed-paths.ts'
 import { findReferencesToFiles, followFileReferences, type Target } from './follow-references.ts'
-import { explainUnreadObjects, findFilesWithUnreadObjects } from './unread-objects.ts'
+import { explainUnreadObjects } from './unread-objects.ts'
 
 /** A file that may have changed unnoticed. Its path is absolute. */
 interface Candidate {
@@ -51,7 +51,6 @@ export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
   ]
   const changed = [
     ...unseenChanges(targets, versions),
-    ...findFilesWithUnreadObjects(versions),
     ...candidates.filter(candidate => !isInSnapshots(candidate.path) && hasChanged(candidate, versions)),
     ...changedSubmodules(targets, versions),
   ]

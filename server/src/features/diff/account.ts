@@ -9,6 +9,7 @@ import { objectsOfDocument } from '../../analyzers/objects.ts'
 import type { NotCompared } from '../../api/diff.ts'
 import { isManifestFileName } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { formatKindAndName, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -78,13 +79,16 @@ function findReadingFault(file: SourceFile, snapshot: Snapshot): string | undefi
   if (snapshot.memo(listAmbiguousPaths).has(file.path))
     return 'has a name that cannot be told from that of another file'
   if (charts.isOfChart(file.path) || !isManifestFileName(file.path)) return undefined
+  if (file.text().length > INPUT_LIMITS.changedFileLength && file.objects().length === 0)
+    return 'is too large to be parsed'
+  const isRead = (object: KubernetesObject) => snapshot.reader.policyOf(object) || isReadByAnswers(object, snapshot)
   const readDocuments = new Set(file.objects().map(({ outer }) => outer))
   const isHidden = ({ outer, kind = '', apiVersion = '', implied }: KubernetesObject) =>
     !readDocuments.has(outer) || (!implied && ![kind, apiVersion].every(word => outer.text.includes(word)))
   const hidden = file
     .documents()
     .flatMap(({ uri, document }) => objectsOfDocument(uri, document))
-    .find(object => object.outerPath.length === 0 && isReadByAnswers(object, snapshot) && isHidden(object))
+    .find(object => object.outerPath.length === 0 && isRead(object) && isHidden(object))
   return hidden && `has ${formatKindAndName(hidden)} in a form that is not read`
 }
 

@@ -99,7 +99,7 @@ function listNewUrls(path: string, { before, after }: Versions<Snapshot>): strin
   const knownUrls = new Set(earlierOnes.flatMap(listRemotes).map(({ url }) => url))
   return listRemotes(kustomization)
     .filter(({ url, remote }) => !knownUrls.has(url) && after.project().downloads.folderOf(remote) !== undefined)
-    .map(({ url }) => hideCredentials(url))
+    .map(({ url }) => url)
 }
 
 const listKustomizations = ({ files, project }: Snapshot): Kustomization[] =>
@@ -113,7 +113,9 @@ const listRemotes = (kustomization: Kustomization) =>
     ...kustomization.remote.map(remoteSourceOf),
     ...listHelmChartItems(kustomization).map(({ remote }) => remote),
   ].flatMap(remote =>
-    remote ? { remote, url: (remote.type === 'chart' ? remote.repository : remote.url).replace(/\?.*/, '') } : [],
+    remote
+      ? { remote, url: hideCredentials(remote.type === 'chart' ? remote.repository : remote.url).replace(/\?.*/, '') }
+      : [],
   )
 
 /** A new version is compared if exactly that version is packaged or was downloaded. A new server never is. */

@@ -138,7 +138,7 @@ export const listKustomizationInputs = ({ resources, components, patches }: Kust
 export const formatFolderTitle = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
 const createRemoteGap = (url: string, source: RemoteResources | undefined): Gap => ({
-  ...createGapForSource(hideCredentials(url.replace(/\?.*/, '')), { type: 'remote', source }),
+  ...createGapForSource(hideCredentials(url).replace(/\?.*/, ''), { type: 'remote', source }),
   inputs: [versionInput(readRevision(url))],
 })
 
