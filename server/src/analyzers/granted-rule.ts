@@ -4,6 +4,9 @@ import { formatNamespacedName } from '../objects/applied-to.ts'
 import { COMPLETE, formatPermission } from './permission-words.ts'
 import { quoteIfNeeded } from './quoting.ts'
 
+/** The `danger` of a gain that may be dangerous, because its role or one of its values is unknown. */
+export const UNKNOWN_DANGER = 'do whatever the unknown role or value may allow'
+
 /** One permission is one verb on one resource, object or URL. */
 export const countPermissions = ({
   verbs = [],

@@ -4,13 +4,15 @@ import type { GrantedRule } from '../../../api/request.ts'
 import { findResourceInGroup, isBuiltInGroup, joinSubresource, resourcesNamed } from '../../../kubernetes/resources.ts'
 import { findVirtualResource } from '../../../kubernetes/well-known.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
+import { canBecomeText } from '../../../yaml/placeholder.ts'
 import { withoutSubresource } from '../../access-lists/access-lists.ts'
+import { UNKNOWN_DANGER } from '../../granted-rule.ts'
 import { breakDownRule, EVERY_NAME } from '../evaluate/escalation.ts'
 import { roleRuleAllows } from '../evaluate/match.ts'
 import { findNamespacedVerbs, isClusterScopedItem } from '../lint/cluster-scoped.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { EVERYBODY } from '../lint/escalating-grants.ts'
-import { canGrantEscalation, findEscalations, matchEscalationTable } from '../lint/escalations.ts'
+import { canBecomeEscalation, canGrantEscalation, findEscalations, matchEscalationTable } from '../lint/escalations.ts'
 import { createNameLimiter } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -58,7 +60,10 @@ function canBeAsked(rule: PolicyRule, namespace: string): boolean {
   return verbs !== undefined && (verb === '*' || verbs.has(verb))
 }
 
-/** What it lets its holder do, if it is in the table of escalations. `holder`: "User alice". `held`: all its rules. */
+/**
+ * What it lets its holder do, if it is in the table of escalations, or may be. `holder`: "User alice". `held`: all its
+ * rules.
+ */
 export function describeDanger(
   single: GrantedRule,
   namespace: string,
@@ -71,11 +76,26 @@ export function describeDanger(
   const escalatingPermission = findEscalations([rule, ...(needsOthers ? held() : [])], createNameLimiter(index)).find(
     permission => permission.rule === rule && canGrantEscalation(namespace, permission.escalation),
   )
-  return (
-    escalatingPermission?.escalation.what ??
-    (EVERYBODY.get(holder) === 'anonymous' ? 'do this without logging in' : undefined)
-  )
+  if (escalatingPermission) return escalatingPermission.escalation.what
+  const dangerOfHolder = describeDangerOfHolder(holder)
+  const mayEscalate = canBecomeEscalation(rule, namespace) || bindsUnknownRole(rule, namespace, index)
+  return dangerOfHolder ?? (mayEscalate ? UNKNOWN_DANGER : undefined)
 }
+
+/** The danger of every permission of a holder that is anonymous, or that a template can make anonymous. */
+export function describeDangerOfHolder(holder: string): string | undefined {
+  if (EVERYBODY.get(holder) === 'anonymous') return 'do this without logging in'
+  const mayBeAnonymous = [...EVERYBODY].some(([name, who]) => who === 'anonymous' && canBecomeText(holder, name))
+  return mayBeAnonymous ? UNKNOWN_DANGER : undefined
+}
+
+/** Whether a rule allows "bind" on a role by name, and the rules of that role are not all known. */
+const bindsUnknownRole = (rule: PolicyRule, namespace: string, index: RbacIndex): boolean =>
+  matchEscalationTable(rule).some(
+    ({ escalation: { target: kind } }) =>
+      (kind === 'Role' || kind === 'ClusterRole') &&
+      rule.resourceNames.some(name => !index.resolve({ kind, name }, namespace).complete),
+  )
 
 /** The names for which some rules allow a permission that is for all names. */
 export function listAllowedNames(rules: readonly PolicyRule[], single: GrantedRule): string[] {

@@ -4,6 +4,7 @@
  */
 
 import { memoizeByObject } from '../../../base/memoize.ts'
+import { canBecomeText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { grantedVerbsInWords } from '../../permission-words.ts'
 import { patternsForResource } from '../evaluate/match.ts'
 import type { PolicyRule } from '../model.ts'
@@ -16,6 +17,8 @@ export interface Escalation {
   verbs: readonly string[]
   /** A rule limited by resourceNames does not count, except with these names, which hardly limit it. */
   names?: readonly string[]
+  /** resourceNames do not limit these verbs: one role can get any permission, and one workload any account. */
+  verbsDespiteNames?: readonly string[]
   /** What resourceNames refer to: a User, Group, ServiceAccount, Role or ClusterRole. A strong one does not limit the rule. */
   target?: string
   /** It only works together with the same verb on one of these resources. */
@@ -68,15 +71,39 @@ export function findEscalations(rules: readonly PolicyRule[], limit?: LimitToNam
     const ofRow = matches.filter(({ escalation }) => escalation === row)
     const { needs } = row
     if (needs && ofRow.length > 0 && !rules.some(rule => match({ ...row, resources: needs }, rule))) continue
-    for (const permission of ofRow) {
-      const names = permission.rule.resourceNames
-      const isUnlimited = names.length === 0 || names.some(name => row.names?.includes(name))
-      for (const escalation of isUnlimited ? [row] : names.flatMap(name => limit?.(row, name) ?? []))
-        if (!permissionByEscalation.has(escalation))
-          permissionByEscalation.set(escalation, { ...permission, escalation })
-    }
+    for (const permission of ofRow.flatMap(matched => applyResourceNames(matched, limit)))
+      if (!permissionByEscalation.has(permission.escalation))
+        permissionByEscalation.set(permission.escalation, permission)
   }
   return [...permissionByEscalation.values()]
+}
+
+/** What remains of a match with the table if the resourceNames of its rule count. */
+function applyResourceNames(permission: Escalating, limit: LimitToName | undefined): Escalating[] {
+  const { escalation: row, rule } = permission
+  const names = rule.resourceNames
+  if (names.length === 0 || names.some(name => row.names?.includes(name))) return [permission]
+  const verb = row.verbsDespiteNames && findEntry(rule.verbs, row.verbsDespiteNames)
+  if (verb !== undefined) return [{ ...permission, verb }]
+  return names.flatMap(name => limit?.(row, name) ?? []).map(escalation => ({ ...permission, escalation }))
+}
+
+/** Whether some values for the placeholders of a rule make it an escalation in this namespace. */
+export function canBecomeEscalation(rule: PolicyRule, namespace: string): boolean {
+  const { verbs, apiGroups, resources, resourceNames } = rule
+  if (![verbs, apiGroups, resources, resourceNames].flat().some(hasPlaceholder)) return false
+  const canMatch = (entries: readonly string[], wanted: readonly string[]) =>
+    entries.some(entry => ['*', ...wanted].some(text => canBecomeText(entry, text)))
+  const escalatingVerbs = (row: Escalation) => {
+    const isDecidedByName = row.target !== undefined || row.names !== undefined
+    return resourceNames.length === 0 || isDecidedByName ? row.verbs : row.verbsDespiteNames
+  }
+  return ESCALATIONS.some(row => {
+    const rowVerbs = escalatingVerbs(row)
+    const patterns = row.resources.flatMap(resource => patternsForResource(resource))
+    const isMatch = rowVerbs && canMatch(verbs, rowVerbs) && canMatch(apiGroups, row.groups)
+    return isMatch && canMatch(resources, patterns) && canGrantEscalation(namespace, row)
+  })
 }
 
 export const matchEscalationTable = memoizeByObject((rule: PolicyRule) =>
