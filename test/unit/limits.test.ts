@@ -93,6 +93,7 @@ type TestedElsewhere =
   | 'renamings'
   | 'aggregation'
   | 'listedPermissions'
+  | 'permissionDiffSteps'
   | 'resourcePairs'
   | 'comparedPermissions'
   | 'alternatives'

@@ -28,7 +28,10 @@ export interface DiffEntry {
   relatedLocations: DiffLocation[]
   /** The gaps that can undo it. Missing if it is definite. */
   dependsOn?: string[]
-  /** What it allows, after "can": "read Secrets". Only for gains from the table of escalations, and for the internet. */
+  /**
+   * What it allows, after "can": "read Secrets". Only for gains from the table of escalations, and for the internet. For a gain
+   * that may be dangerous, it is "do whatever the unknown role or value may allow".
+   */
   danger?: string
 }
 
@@ -46,10 +49,15 @@ export interface PermissionChange extends DiffEntry {
   change: 'gained' | 'lost'
   /**
    * A `ClusterRole` is everyone with the default role view, edit or admin, wherever it is bound. What a weaker one of these gains or
-   * loses is not repeated for the stronger ones. A `Workload` has switched to another account.
+   * loses is not repeated for the stronger ones. A `Workload` has switched to another account, or is a further one
+   * of its account. A `Secret` gets the token of an account. For the last two, only dangerous permissions are listed.
    */
-  subject: { kind: 'User' | 'Group' | 'ServiceAccount' | 'ClusterRole' | 'Workload'; name: string; namespace?: string }
-  /** For a `Workload`: the names of its service accounts. */
+  subject: {
+    kind: 'User' | 'Group' | 'ServiceAccount' | 'ClusterRole' | 'Workload' | 'Secret'
+    name: string
+    namespace?: string
+  }
+  /** For a `Workload` or `Secret`: the names of its service accounts. `before` is "" unless a workload has switched. */
   accounts?: { before: string; after: string }
   /** "" is everywhere. Objects that name no namespace are in "the namespace of these files". */
   namespace: string

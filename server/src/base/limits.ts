@@ -61,6 +61,8 @@ export const INPUT_LIMITS = {
   aggregation: { rules: 2_000_000, depth: 100 },
   /** The permissions that are listed for one user. Many bindings can grant a role with many rules. */
   listedPermissions: 20_000,
+  /** The work for the permissions that a diff compares in one cluster: a few seconds. `rbac/diff/budget.ts` has the steps. */
+  permissionDiffSteps: 5_000_000,
   /** The API groups times resources of a role's rule whose entries are checked. */
   resourcePairs: 10_000,
   /** The verbs times groups times resources of a rule that are compared. A fix for a larger rule does not count as safe. */

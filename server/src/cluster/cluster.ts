@@ -5,6 +5,7 @@ import { applyToNamespace, dependsOnTargetNamespace, FILES_NAMESPACE } from '../
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
 import type { AccessObject } from './access.ts'
+import { type AccountUse, readTokenSecret } from './account-use.ts'
 import { findWorkloadOfPod } from './find-workload.ts'
 import type { Gap } from './gap.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
@@ -34,6 +35,7 @@ export interface ClusterPart {
   storage: StorageObject[]
   access: AccessObject[]
   accountsWithoutToken: string[]
+  tokenSecrets: AccountUse[]
   otherPolicies: OtherPolicy[]
   definitions: Definition[]
   gaps?: readonly Gap[]
@@ -59,6 +61,7 @@ export interface ManifestCluster {
   access: readonly AccessObject[]
   /** The ServiceAccounts with automountServiceAccountToken: false, as in "shop/web". */
   accountsWithoutToken: readonly string[]
+  tokenSecrets: readonly AccountUse[]
   otherPolicies: readonly OtherPolicy[]
   definitions: readonly Definition[]
   /** What it has in addition. */
@@ -92,6 +95,7 @@ export const EMPTY_PART: ClusterPart = {
   storage: [],
   access: [],
   accountsWithoutToken: [],
+  tokenSecrets: [],
   otherPolicies: [],
   definitions: [],
   open: [],
@@ -111,6 +115,7 @@ export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObj
     storage: objects.flatMap(object => readStorageObject(object) ?? []),
     access: objects.flatMap(object => readAccessObject(object) ?? []),
     accountsWithoutToken: objects.flatMap(object => readAccountWithoutToken(object) ?? []),
+    tokenSecrets: objects.flatMap(object => readTokenSecret(object) ?? []),
     otherPolicies: objects.flatMap(object => readOtherPolicy(object) ?? []),
     definitions: objects.flatMap(object => readCrd(object) ?? []),
   }
@@ -157,6 +162,7 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     storage: buildStorage(collect(part => part.storage)),
     access: collect(part => part.access),
     accountsWithoutToken: collect(part => part.accountsWithoutToken),
+    tokenSecrets: collect(part => part.tokenSecrets),
     otherPolicies: collect(part => part.otherPolicies),
     definitions: collect(part => part.definitions),
     gaps: collect(part => part.gaps ?? []),
@@ -167,7 +173,7 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     findConfigMap: (namespace, name) => indexConfigMaps().get(`${namespace}/${name}`),
     namespaceLabels: name =>
       namespaces.get(name)?.labels ?? (name === FILES_NAMESPACE ? new Map() : withNameLabel(name)),
-    isOpen: parts.some(({ open }) => open.some(({ kind }) => kind !== 'ConfigMap')),
+    isOpen: parts.some(({ open }) => open.some(({ kind }) => kind !== 'ConfigMap' && kind !== 'Secret')),
     appliedTo: namespace =>
       buildManifestCluster(
         parts.map(part => (part.open.length > 0 ? partIn(part)(namespace) : part)),

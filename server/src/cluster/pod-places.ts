@@ -63,6 +63,7 @@ const WORDS = [
   'monitoring.coreos.com',
   'authorization.openshift.io/v1',
   'serviceaccounts/token',
+  'kubernetes.io/service-account.name',
   'kubeVersion',
   'dependencies:',
   'cilium.io',

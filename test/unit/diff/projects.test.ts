@@ -174,7 +174,7 @@ it('many rules with millions of permissions together are not broken down', () =>
   const found = diffAfter(ACCESS, { 'a/role.yaml': role().replace('rules: [', `rules: [${rules}, `) })
   assert.deepEqual(
     found.permissions.map(one => one.dependsOn?.length),
-    [undefined, 1],
+    [1, undefined],
   )
 })
 

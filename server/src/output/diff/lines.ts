@@ -65,10 +65,17 @@ function describePermission(entry: PermissionChange): Described {
 
 function permissionTitle({ subject, accounts, namespace }: PermissionChange): string {
   if (subject.kind === 'ClusterRole') return `Everyone with the role ${subject.name}`
-  const account = accounts
-    ? ` as ServiceAccount ${quoteIfNeeded(accounts.after)} instead of ${quoteIfNeeded(accounts.before)}`
-    : ''
+  const account = accounts ? accountsInWords(subject, accounts) : ''
   return `${subject.kind} ${formatSubjectName(subject)}${account}, in ${namespace || 'all namespaces'}`
+}
+
+function accountsInWords(
+  { kind }: PermissionChange['subject'],
+  { before, after }: { before: string; after: string },
+): string {
+  const account = `ServiceAccount ${quoteIfNeeded(after)}`
+  if (kind === 'Secret') return ` with the token of ${account}`
+  return before === '' ? ` as ${account}` : ` as ${account} instead of ${quoteIfNeeded(before)}`
 }
 
 const bucketsInWords = (buckets: readonly string[]): string =>

@@ -1,5 +1,5 @@
 /** A diff as people read it: in blocks, each for one changed line and all that it affects alike. */
-import { countPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
+import { countPermissions, formatSubjectName, UNKNOWN_DANGER } from '../../analyzers/granted-rule.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Diff, DiffEntry, DiffLocation, NotCompared, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -92,8 +92,9 @@ export function formatDiffTotals(given: Diff): string {
   const count = <T>(items: readonly T[], passes: (item: T) => unknown) => items.filter(passes).length
   const linesThatCount = (total: DraftLine['counts']) => count(connections, ({ counts }) => counts === total)
   const [isolated, deselected] = [linesThatCount('isolated'), linesThatCount('deselected')]
+  const maybeDangerous = sum(permissions.filter(({ danger }) => danger === UNKNOWN_DANGER))
   const dangerous =
-    sum(permissions.filter(({ danger }) => danger)) +
+    sum(permissions.filter(({ danger }) => danger && danger !== UNKNOWN_DANGER)) +
     count([...connections, ...audit, ...drivers], change => change.danger)
   const parts = [
     permissions.length > 0 && `${signed('permission', gained, lost)} for ${whose}`,
@@ -104,6 +105,7 @@ export function formatDiffTotals(given: Diff): string {
     audit.length > 0 && `${countInWords(audit.length, 'change')} of the audit log`,
     drivers.length > 0 && `${countInWords(drivers.length, 'change')} of mounts`,
     dangerous > 0 && `${dangerous} dangerous`,
+    maybeDangerous > 0 && `${maybeDangerous} may be dangerous`,
     [...permissions, ...connections, ...audit, ...drivers].some(({ dependsOn }) => dependsOn) && 'partly uncertain',
     given.notCompared.length > 0 &&
       `${countInWords(distinct(given.notCompared.map(skippedChange => skippedChange.reason)).length, 'change')} not compared`,

@@ -14,6 +14,7 @@ import type { PolicyRule } from '../model.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { listPossibleSubjects } from '../templated.ts'
+import { serializeBindingUnknowns } from './unknown-values.ts'
 
 /** A role that a subject has. */
 export interface Holding {
@@ -26,6 +27,8 @@ export interface Holding {
   bound: MatchedSubject | undefined
   /** The files replace this default role, and kube-apiserver adds these rules again when it starts. */
   isRestored?: boolean
+  /** What decides whether the holder has it at all. */
+  condition?: string
 }
 
 /** By holder. */
@@ -38,7 +41,7 @@ export function groupHoldingsByHolder(index: RbacIndex): ReadonlyMap<string, Hol
       const holder = `${subject.kind === 'Group' ? 'Group' : 'User'} ${user}`
       return user ? [{ holder, namespace, given, bound: { binding, subject } }] : []
     })
-    return distinctBy(holdings, ({ holder }) => holder)
+    return distinctBy(holdings, ({ holder, bound }) => `${holder} ${bound && serializeBindingUnknowns(bound)}`)
   })
   const byDefault = [...index.defaults.values()].flatMap(({ model, subjects }) => {
     const namespace = namespaceOfRbacObject(model)
@@ -85,9 +88,10 @@ export function indexHoldingsByNamespace(holdings: readonly Holding[]): (namespa
 }
 
 /** Why the role can grant more than its known rules. */
-export function describeHoldingGaps({ given, bound }: Holding): string[] {
+export function describeHoldingGaps({ given, bound, condition }: Holding): string[] {
   if (bound) return given.complete ? [] : [unknownGrantReason({ ...bound, given })]
-  return given.isCut ? [`the rules of ${given.title}, ${unknownRoleInWords(given)}`] : []
+  const hasGap = condition === undefined ? given.isCut : !given.complete
+  return hasGap ? [`the rules of ${given.title}, ${unknownRoleInWords(given)}`] : []
 }
 
 /** Leaves out each holding that grants the same role in the same namespace as an earlier one, and is as certain. */
@@ -96,12 +100,13 @@ export const distinctHoldings = memoizeByObject((holdings: readonly Holding[]): 
   return distinctBy(holdings, holding => {
     const { given, namespace, bound } = holding
     const isTemplate = bound !== undefined && canDifferFromText(bound.binding.object)
-    return JSON.stringify([numberOf(given.role), given.title, namespace, isTemplate, describeHoldingGaps(holding)])
+    const unknowns = [isTemplate, bound ? serializeBindingUnknowns(bound) : '', describeHoldingGaps(holding)]
+    return JSON.stringify([numberOf(given.role), given.title, namespace, unknowns])
   })
 })
 
-/** Titles are for people, and two roles can have the same one. */
-function createNumbering(): (role: GrantedRole['role']) => number {
+/** Numbers objects for a key. Titles are for people, and two roles can have the same one. */
+export function createNumbering(): (object: object | undefined) => number {
   let count = 0
   return memoize(() => count++)
 }

@@ -22,7 +22,13 @@ export function noteUnboundRoles(
   const granted = new Set([...holdings.values()].flat().map(({ given }) => given.rules))
   const aggregated = new Set([...granted].flat().map(({ from }) => from))
   const titles = changed
-    .filter(role => after.bindingsOf(role).length === 0 && !aggregated.has(role) && !findAggregationTarget(role.model))
+    .filter(
+      role =>
+        after.bindingsOf(role).length === 0 &&
+        !granted.has(after.rulesOf(role)) &&
+        !aggregated.has(role) &&
+        !findAggregationTarget(role.model),
+    )
     .map(({ title }) => title)
   if (titles.length === 0) return []
   return [`Changed, but no binding in these files grants it: ${formatShortList(titles, unquoted)}.`]

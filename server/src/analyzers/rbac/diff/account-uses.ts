@@ -1,0 +1,153 @@
+/**
+ * The pods of a workload have the permissions of its account, and so has anyone who reads a Secret with its token. So a
+ * change can grant something without touching a role or a binding.
+ */
+
+import { distinctBy } from '../../../base/distinct-by.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { type AccountUse, listAccountUses } from '../../../cluster/account-use.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
+import { userOfAccount } from '../../../kubernetes/identities.ts'
+import { formatKindAndName, mapVersions, otherVersion, type Suspect, type Versions } from '../../../objects/changes.ts'
+import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
+import type { Compared, DiffDraft } from '../../diff.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import type { Holding } from './holdings.ts'
+
+/** A workload or Secret that has an account which it did not have. */
+export interface NewAccountUse {
+  use: AccountUse
+  /** The account that the same workload had. undefined for a further workload, and for a Secret. */
+  earlierAccount: string | undefined
+  suspect: Suspect
+}
+
+export interface AccountChanges {
+  newUses: NewAccountUse[]
+  /** The new holder of each account that is renamed together with its workloads, by its old one. */
+  renamedHolders: ReadonlyMap<string, string>
+}
+
+type Holdings = Versions<ReadonlyMap<string, Holding[]>>
+
+export const holderOfAccount = ({ namespace, account }: Pick<AccountUse, 'namespace' | 'account'>): string =>
+  `User ${userOfAccount(namespace, account)}`
+
+const identityOf = ({ object, namespace, name }: AccountUse): string => `${object.kind} ${namespace}/${name}`
+
+/** Pairs the workloads and token Secrets of both versions. A workload that replaces one with its account is not new. */
+export function findAccountChanges(
+  compared: Compared,
+  indexes: Versions<RbacIndex>,
+  holdings: Holdings,
+): AccountChanges {
+  const uses = mapVersions(version => distinctUses(listAccountUses(compared[version].context.cluster)))
+  const changed = mapVersions(version => withoutCounterparts(uses[version], uses[otherVersion(version)], keyOfUse))
+  const renamedHolders = findRenamedHolders(uses, changed, indexes, holdings)
+  const currentHolderOf = (use: AccountUse) => renamedHolders.get(holderOfAccount(use)) ?? holderOfAccount(use)
+  const earlierUses = new Map(changed.before.filter(({ name }) => name !== '').map(use => [identityOf(use), use]))
+  const earlierWorkload = (use: AccountUse) => (use.type === 'Workload' ? earlierUses.get(identityOf(use)) : undefined)
+  const switched = changed.after.filter(use => {
+    const earlier = earlierWorkload(use)
+    return earlier && currentHolderOf(earlier) !== holderOfAccount(use)
+  })
+  const kept = new Set(changed.after.map(earlierWorkload))
+  // Under another name, a Secret can have other readers.
+  const replaceable = changed.before.filter(
+    use => !kept.has(use) && (use.type === 'Workload' || renamedHolders.has(holderOfAccount(use))),
+  )
+  const added = changed.after.filter(use => !earlierWorkload(use))
+  const further = withoutCounterparts(added, replaceable, use => `${use.type} ${currentHolderOf(use)}`)
+  const newUses = [...switched, ...further].map(
+    (use): NewAccountUse => ({
+      use,
+      earlierAccount: earlierWorkload(use)?.account,
+      suspect: { version: 'after', object: use.object, path: use.path },
+    }),
+  )
+  return { newUses, renamedHolders }
+}
+
+const keyOfUse = (use: AccountUse): string => `${identityOf(use)} ${use.account}`
+
+/** Objects whose name the server generates or a template fills in are all different. */
+const distinctUses = (uses: readonly AccountUse[]): AccountUse[] =>
+  distinctBy(uses, use => (use.name === '' || hasPlaceholder(use.name) ? use : keyOfUse(use)))
+
+/** The uses that are left if each of the others cancels one with the same key. */
+function withoutCounterparts(
+  uses: readonly AccountUse[],
+  others: readonly AccountUse[],
+  keyOf: (use: AccountUse) => string,
+): AccountUse[] {
+  const unpaired = groupBy(others, keyOf)
+  return uses.filter(use => unpaired.get(keyOf(use))?.pop() === undefined)
+}
+
+/**
+ * An account is renamed if nothing names it any more, and one of its workloads now has a new account of the same
+ * namespace. That workload has kept its name or its images.
+ */
+function findRenamedHolders(
+  uses: Versions<readonly AccountUse[]>,
+  changed: Versions<readonly AccountUse[]>,
+  indexes: Versions<RbacIndex>,
+  holdings: Holdings,
+): Map<string, string> {
+  const renamed = new Map<string, string>()
+  if (changed.before.length === 0 || changed.after.length === 0) return renamed
+  const declared = mapVersions(version => listDeclaredHolders(indexes[version]))
+  const named = mapVersions(
+    version => new Set([...declared[version], ...holdings[version].keys(), ...uses[version].map(holderOfAccount)]),
+  )
+  const candidates = mapVersions(version =>
+    changed[version].filter(
+      use =>
+        use.type === 'Workload' && use.account !== 'default' && !named[otherVersion(version)].has(holderOfAccount(use)),
+    ),
+  )
+  const successors = candidates.after.filter(use => declared.after.has(holderOfAccount(use)))
+  const taken = new Set<string>()
+  for (const keyOf of [identityOf, serializeImages]) {
+    const successorsByKey = groupBy(successors, keyOf)
+    for (const use of candidates.before) {
+      const newHolders = (successorsByKey.get(keyOf(use)) ?? []).map(holderOfAccount)
+      const newHolder = newHolders.find(holder => !taken.has(holder))
+      if (newHolder === undefined || renamed.has(holderOfAccount(use))) continue
+      renamed.set(holderOfAccount(use), newHolder)
+      taken.add(newHolder)
+    }
+  }
+  return renamed
+}
+
+const serializeImages = ({ namespace, listImages }: AccountUse): string =>
+  JSON.stringify([namespace, listImages().map(image => image.replace(/[:@][^/]*$/, ''))])
+
+const listDeclaredHolders = ({ serviceAccounts }: RbacIndex): Set<string> =>
+  new Set(serviceAccounts.map(({ namespace, model }) => holderOfAccount({ namespace, account: model.metadata.name })))
+
+/**
+ * The new uses of accounts that can have bindings which no file shows. For a further workload, a gap alone is no reason,
+ * or one remote chart would stop every new workload of its cluster.
+ */
+export function findAccountGaps(
+  newUses: readonly NewAccountUse[],
+  index: RbacIndex,
+  holdings: ReadonlyMap<string, Holding[]>,
+  { after, changes }: Compared,
+): NonNullable<DiffDraft['notCompared']> {
+  if (newUses.length === 0) return []
+  const declared = listDeclaredHolders(index)
+  return newUses.flatMap(({ use, earlierAccount, suspect }) => {
+    const holder = holderOfAccount(use)
+    // Every namespace has the account "default".
+    const isInFiles = use.account === 'default' || holdings.has(holder) || declared.has(holder)
+    const hasGap =
+      earlierAccount !== undefined &&
+      mayBeInGap(after.context.cluster, ['RoleBinding', 'ClusterRoleBinding'], use.namespace)
+    if (isInFiles && !hasGap) return []
+    const reason = `what ${formatKindAndName(use.object)} can do as ServiceAccount ${displayText(use.account)}, which may have bindings outside of these files`
+    return [{ reason, cause: changes.causes([suspect])[0] }]
+  })
+}

@@ -1,0 +1,249 @@
+/**
+ * The permissions that one version grants a holder, and the other does not. Rules are broken down and compared as in the
+ * escalation check of kube-apiserver, so a wildcard is only covered by a wildcard.
+ */
+
+import type { GrantedRule } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../../base/limits.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { formatCount } from '../../../base/wording.ts'
+import type { Suspect, Version } from '../../../objects/changes.ts'
+import { canDifferFromText } from '../../../objects/object.ts'
+import { countPermissions, UNKNOWN_DANGER } from '../../granted-rule.ts'
+import { FILLED_IN } from '../../truth.ts'
+import type { EffectiveRule } from '../aggregate.ts'
+import type { findMissingBuckets } from '../allow/buckets.ts'
+import { roleRuleKey } from '../distinct-rules.ts'
+import { type PolicyRule, toPolicyRule } from '../model.ts'
+import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
+import type { BucketNames } from '../sdewan/names.ts'
+import { type BucketGrant, bucketsOfPermission } from './buckets.ts'
+import { type Budget, STEPS } from './budget.ts'
+import { describeHoldingGaps, type Holding, indexHoldingsByNamespace, rulesOfHoldings } from './holdings.ts'
+import { joinGrantedRules } from './join-rules.ts'
+import {
+  describeDanger,
+  describeDangerOfHolder,
+  findUncoveredPermissions,
+  listAllowedNames,
+} from './single-permissions.ts'
+import { hasAllEntries, serializeBindingUnknowns, serializeRuleUnknowns } from './unknown-values.ts'
+
+/** What one holder has in one version. */
+export interface Holder {
+  version: Version
+  index: RbacIndex
+  directHoldings: readonly Holding[]
+  /** Also through its groups. */
+  holdings: readonly Holding[]
+  grants: readonly BucketGrant[]
+  /** What is not listed in a namespace: it is meant to gain it, or another entry implies it. */
+  leftOut(namespace: string): readonly PolicyRule[]
+  wantedBuckets: ReturnType<typeof findMissingBuckets>
+}
+
+interface Permission {
+  rule: GrantedRule
+  danger?: string | undefined
+  keptFor?: string[]
+}
+
+interface Part extends Permission {
+  effective?: EffectiveRule
+  dependsOn: string[]
+}
+
+export type HeldPart = Part & { holding: Holding; buckets: string[] | undefined; suspects?: Suspect[] }
+
+/** What the holders of one cluster share. */
+export interface SharedWork {
+  names: BucketNames
+  budget: Budget
+  /** The results of `breakDown`, by all that they depend on. */
+  brokenDownRules: Map<string, Permission[]>
+  numberOf(rule: PolicyRule): number
+}
+
+const TOO_MANY = `permissions that are not compared, because the changed rules of the role grant more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
+
+/** The permissions of the holder's own roles that these holdings of the other version lack. */
+export function listGrantedParts(holder: Holder, otherHoldings: readonly Holding[], shared: SharedWork): HeldPart[] {
+  const othersIn = indexHoldingsByNamespace(otherHoldings)
+  // Until kube-apiserver restarts, a replaced default role has only the rules in the files.
+  const writtenIn = indexHoldingsByNamespace(otherHoldings.filter(({ isRestored }) => !isRestored))
+  const comparedIn = memoize((_namespace: string) => new Set<string>())
+  return holder.directHoldings.flatMap(holding => {
+    const others = withSameUnknowns((holding.isRestored ? othersIn : writtenIn)(holding.namespace), holding)
+    const compared = comparedIn(holding.namespace)
+    let count = 0
+    const parts = listMissingRules(others, holding).flatMap((effective): Part[] => {
+      count += countPermissions(effective.rule)
+      if (count > INPUT_LIMITS.listedPermissions) return [{ effective, ...createUnknownPart(TOO_MANY, holder, others) }]
+      // A permission is only listed with the first rule that grants it, so a repeated rule adds nothing.
+      const key = `${isTemplated(effective, holding)} ${keyOfRule(effective, holding)}`
+      if (compared.has(key)) return []
+      compared.add(key)
+      return partsOf(effective, holding, others, holder, shared)
+    })
+    return [...parts, ...partsOfUnknownRole(holding, others, holder)].map(part => ({
+      ...part,
+      holding,
+      buckets: bucketsOfPermission(part.rule, holding, holder.grants, shared.names),
+    }))
+  })
+}
+
+const unknownsOfBinding = ({ bound }: Holding): string => (bound ? serializeBindingUnknowns(bound) : '')
+
+/** Leaves out the holdings whose binding has other variables, because they can be for another subject or role. */
+function withSameUnknowns(others: readonly Holding[], holding: Holding): readonly Holding[] {
+  const unknowns = unknownsOfBinding(holding)
+  return unknowns === ''
+    ? others
+    : others.filter(otherHolding => ['', unknowns].includes(unknownsOfBinding(otherHolding)))
+}
+
+const keyOfRule = (effective: EffectiveRule, { given }: Holding): string =>
+  roleRuleKey(effective.rule) + serializeRuleUnknowns(effective, given)
+
+const keysByRules = new WeakMap<readonly EffectiveRule[], ReadonlySet<string>>()
+
+function ruleKeysOf(holding: Holding): ReadonlySet<string> {
+  const { rules } = holding.given
+  const keys = keysByRules.get(rules) ?? new Set(rules.map(effective => keyOfRule(effective, holding)))
+  keysByRules.set(rules, keys)
+  return keys
+}
+
+/** Whether one of the roles has exactly the rule with this key. */
+const ruleFinderOf = memoizeByObject((holdings: readonly Holding[]) =>
+  memoize((key: string) => holdings.some(holding => ruleKeysOf(holding).has(key))),
+)
+
+/** The rules of a holding that none of the others has in the same form. */
+export function listMissingRules(others: readonly Holding[], holding: Holding): EffectiveRule[] {
+  const hasRule = ruleFinderOf(others)
+  return holding.given.rules.filter(effective => !hasRule(keyOfRule(effective, holding)))
+}
+
+const isTemplated = ({ from }: EffectiveRule, { given, bound }: Holding): boolean =>
+  [from ?? given.role, bound?.binding].some(source => source && canDifferFromText(source.object))
+
+/** The permissions of one rule that the others lack. A rule is only broken down once for all holders that are alike. */
+function partsOf(
+  effective: EffectiveRule,
+  holding: Holding,
+  others: readonly Holding[],
+  holder: Holder,
+  shared: SharedWork,
+): Part[] {
+  const { namespace, condition = [] } = holding
+  const { budget, brokenDownRules, numberOf } = shared
+  const place = () => listHoldingSuspects(holding, effective, holder.version)[0]
+  const rules = { other: listCoveringRules(others, effective, holding), leftOut: holder.leftOut(namespace) }
+  const heldRules = rulesOfHoldings(holder.holdings)
+  if (!budget.spend(rules.other.length + rules.leftOut.length + heldRules.length, place)) return []
+  const key = JSON.stringify([
+    [holder.version, numberOf(effective.rule), namespace, describeDangerOfHolder(holding.holder)],
+    [rules.other.map(numberOf), rules.leftOut.map(roleRuleKey), heldRules.filter(canImpersonate).map(numberOf)],
+  ])
+  const steps = countPermissions(effective.rule) * (STEPS.breakDown + rules.other.length + rules.leftOut.length)
+  if (!brokenDownRules.has(key) && budget.spend(steps, place))
+    brokenDownRules.set(key, joinIfMany(breakDown(effective.rule, rules, holding, holder), shared.names))
+  const permissions = brokenDownRules.get(key) ?? []
+  if (!budget.spend(permissions.length * STEPS.list, place)) return []
+  // What is granted now is certain, but a role that no file shows may still grant what is lost.
+  const unknown = holder.version === 'before' ? others.flatMap(describeHoldingGaps) : []
+  const dependsOn = [...new Set([isTemplated(effective, holding) ? FILLED_IN.on : [], condition, unknown].flat())]
+  return permissions.map(permission => ({ ...permission, effective, dependsOn }))
+}
+
+/** Only these rules can make another one dangerous: impersonating a group needs a user. */
+const canImpersonate = ({ verbs }: PolicyRule): boolean => verbs.includes('impersonate') || verbs.includes('*')
+
+/** The rules that can cover this one. One placeholder only covers another if they are written alike. */
+function listCoveringRules(others: readonly Holding[], effective: EffectiveRule, { given }: Holding): PolicyRule[] {
+  const unknowns = serializeRuleUnknowns(effective, given)
+  if (unknowns === '') return rulesOfHoldings(others)
+  return others.flatMap(otherHolding =>
+    otherHolding.given.rules
+      .filter(otherRule => ['', unknowns].includes(serializeRuleUnknowns(otherRule, otherHolding.given)))
+      .map(({ rule }) => rule),
+  )
+}
+
+function breakDown(
+  policyRule: PolicyRule,
+  rules: Record<'other' | 'leftOut', readonly PolicyRule[]>,
+  { namespace, holder: name }: Holding,
+  { version, holdings, index }: Holder,
+): Permission[] {
+  return findUncoveredPermissions(policyRule, namespace, [...rules.other, ...rules.leftOut]).map(rule =>
+    version === 'after'
+      ? { rule, danger: describeDanger(rule, namespace, () => rulesOfHoldings(holdings), index, name) }
+      : { rule, keptFor: listAllowedNames(rules.other, rule) },
+  )
+}
+
+/** Joins the permissions of a very large rule before each holder gets them. Those that can have buckets stay apart. */
+function joinIfMany(permissions: Permission[], names: BucketNames): Permission[] {
+  if (permissions.length <= INPUT_LIMITS.comparedPermissions) return permissions
+  const groups = groupBy(permissions, ({ rule, danger, keptFor }) => JSON.stringify([rule.apiGroups, danger, keptFor]))
+  return [...groups.values()].flatMap(alike => {
+    const [first] = alike as [Permission]
+    if (first.rule.apiGroups?.includes(names.group)) return alike
+    return joinGrantedRules(alike.map(({ rule }) => rule)).map(rule => ({ ...first, rule }))
+  })
+}
+
+/** A role that only had unknown entries can get unknown rules. */
+const keyOfIncompleteRole = ({ title, role }: GrantedRole): string =>
+  `${title} ${role !== undefined && hasAllEntries(role)}`
+
+const incompleteRoleKeys = memoizeByObject(
+  (holdings: readonly Holding[]) =>
+    new Set(holdings.flatMap(({ given }) => (given.complete ? [] : keyOfIncompleteRole(given)))),
+)
+
+/** A role whose rules are unknown, if the other version does not grant it as one. */
+function partsOfUnknownRole(holding: Holding, others: readonly Holding[], holder: Holder): Part[] {
+  const { role } = holding.given
+  if (incompleteRoleKeys(others).has(keyOfIncompleteRole(holding.given))) return []
+  const parts = describeHoldingGaps(holding).map(reason => createUnknownPart(reason, holder, others))
+  // Each permission with a placeholder has its own part, which says whether it may be dangerous.
+  return role && hasAllEntries(role) ? parts.map(({ danger, ...part }) => part) : parts
+}
+
+/** An unknown gain may be dangerous, unless the holder could already do everything. */
+function createUnknownPart(reason: string, { version }: Holder, others: readonly Holding[]): Part {
+  const mayBeDangerous = version === 'after' && !rulesOfHoldings(others).some(allowsEverything)
+  return { rule: { verbs: [] }, dependsOn: [reason], ...(mayBeDangerous && { danger: UNKNOWN_DANGER }) }
+}
+
+const allowsEverything = ({ verbs, apiGroups, resources, resourceNames }: PolicyRule): boolean =>
+  [verbs, apiGroups, resources].every(entries => entries.includes('*')) && resourceNames.length === 0
+
+/** Whether these holdings grant a part, or its unknown role. They are those that count in its namespace. */
+export function isPartGranted({ rule, holding }: HeldPart, holdings: readonly Holding[]): boolean {
+  if (rule.verbs?.length === 0) return holdings.some(({ given }) => given.title === holding.given.title)
+  return findUncoveredPermissions(toPolicyRule(rule), holding.namespace, rulesOfHoldings(holdings)).length === 0
+}
+
+/** A new subject or binding causes all that its role grants. A label can make a role a part of another one. */
+export function listHoldingSuspects(
+  { given, bound, condition }: Holding,
+  effective: EffectiveRule | undefined,
+  version: Version,
+): Suspect[] {
+  const role = effective?.from ?? given.role
+  const labeledRole = condition === undefined ? effective?.from : role
+  const places = [
+    bound && ([bound.binding, bound.subject.path] as const),
+    bound && ([bound.binding, bound.binding.model.roleRef.path] as const),
+    role && effective && ([role, effective.rule.path] as const),
+    labeledRole && ([labeledRole, [...labeledRole.model.metadata.path, 'labels']] as const),
+    given.role && ([given.role, [...given.role.model.path, 'aggregationRule']] as const),
+  ]
+  return places.flatMap(place => (place ? { version, object: place[0].object, path: place[1] } : []))
+}

@@ -1,0 +1,42 @@
+/** A ClusterRole with an aggregation label gives its rules to a role that can be outside of the files. */
+
+import { groupBy } from '../../../base/group-by.ts'
+import { mapVersions, VERSIONS, type Versions } from '../../../objects/changes.ts'
+import type { LabelSelector } from '../../../objects/selectors.ts'
+import { displayText } from '../../../yaml/placeholder.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { type Holding, holderOfRole } from './holdings.ts'
+
+/**
+ * The holdings of the unknown roles that select labels which no known role selects, by holder. Any label can be selected,
+ * so this is a heuristic: by convention, the key of such a label has the word "aggregate".
+ */
+export function groupOutsideHoldings(indexes: Versions<RbacIndex>): Versions<ReadonlyMap<string, Holding[]>> {
+  const selectors = VERSIONS.flatMap(version => listSelectors(indexes[version]))
+  const isForOutside = ([key, value]: [string, string]) =>
+    /aggregat/i.test(key) && value !== 'false' && !selectors.some(selector => namesLabel(selector, key, value))
+  return mapVersions(version => {
+    const index = indexes[version]
+    const clusterRoles = index.roles.filter(({ model }) => model.kind === 'ClusterRole')
+    const holdings = clusterRoles.flatMap(({ model: { kind, metadata } }) =>
+      [...metadata.labels].filter(isForOutside).map(
+        ([key, value]): Holding => ({
+          holder: holderOfRole(displayText(`that selects ${key}=${value}`)),
+          namespace: '',
+          given: index.resolve({ kind, name: metadata.name }, ''),
+          bound: undefined,
+          condition: 'whether a role outside of these files selects this label',
+        }),
+      ),
+    )
+    return groupBy(holdings, ({ holder }) => holder)
+  })
+}
+
+const listSelectors = ({ roles, defaults }: RbacIndex): LabelSelector[] =>
+  [...roles, ...defaults.values()].flatMap(({ model }) =>
+    model.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : [],
+  )
+
+const namesLabel = ({ matchLabels, matchExpressions }: LabelSelector, key: string, value: string): boolean =>
+  matchLabels.get(key) === value || matchExpressions.some(expression => expression.key === key)

@@ -1,0 +1,54 @@
+import type { KubernetesObject } from '../objects/object.ts'
+import { readObjectMeta } from '../objects/object-meta.ts'
+import { createReader } from '../objects/struct-reader.ts'
+import type { Path } from '../yaml/path.ts'
+import { canBecomeText } from '../yaml/placeholder.ts'
+import { readPodTexts } from './read-containers.ts'
+import { readPodSpec } from './read-pod-storage.ts'
+import type { Workload } from './workload.ts'
+
+/** A workload that runs as a service account, or a Secret that gets its token. */
+export interface AccountUse {
+  type: 'Workload' | 'Secret'
+  object: KubernetesObject
+  name: string
+  /** Also that of the account. */
+  namespace: string
+  account: string
+  /** Where the account is named, or would be. */
+  path: Path
+  listImages(): string[]
+}
+
+const ACCOUNT_ANNOTATION = 'kubernetes.io/service-account.name'
+
+/**
+ * Reads a Secret that gets the token of an account; undefined for other objects. The token controller fills it in
+ * (pkg/controller/serviceaccount/tokens_controller.go).
+ */
+export function readTokenSecret(object: KubernetesObject): AccountUse | undefined {
+  if (object.apiVersion !== 'v1' || object.kind !== 'Secret') return undefined
+  const secret = createReader(object.root, object.path)
+  if (!canBecomeText(secret.text('type'), 'kubernetes.io/service-account-token')) return undefined
+  const metadata = readObjectMeta(secret)
+  const account = metadata.annotations.get(ACCOUNT_ANNOTATION)
+  if (!account) return undefined
+  const path = [...metadata.path, 'annotations', ACCOUNT_ANNOTATION]
+  const namespace = metadata.namespace || 'default'
+  return { type: 'Secret', object, name: metadata.name, namespace, account, path, listImages: () => [] }
+}
+
+function readWorkloadAccount(workload: Workload): AccountUse {
+  const { object, name, namespace } = workload
+  const spec = readPodSpec(workload)
+  const account = spec.text('serviceAccountName') || spec.text('serviceAccount') || 'default'
+  const path = [...spec.path, 'serviceAccountName']
+  const listImages = () => readPodTexts(workload).containers.map(({ image }) => image)
+  return { type: 'Workload', object, name, namespace, account, path, listImages }
+}
+
+/** All uses of accounts in a cluster, also by a copy of a workload that a later one replaces. */
+export const listAccountUses = (cluster: {
+  writtenWorkloads: readonly Workload[]
+  tokenSecrets: readonly AccountUse[]
+}): AccountUse[] => [...cluster.writtenWorkloads.map(readWorkloadAccount), ...cluster.tokenSecrets]
