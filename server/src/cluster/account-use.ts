@@ -22,6 +22,9 @@ export interface AccountUse {
 
 const ACCOUNT_ANNOTATION = 'kubernetes.io/service-account.name'
 
+/** Whether the text of a template names the account of a token Secret. */
+export const mayHaveTokenSecret = (text: string): boolean => text.includes(ACCOUNT_ANNOTATION)
+
 /**
  * Reads a Secret that gets the token of an account; undefined for other objects. The token controller fills it in
  * (pkg/controller/serviceaccount/tokens_controller.go).

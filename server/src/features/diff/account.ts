@@ -128,6 +128,7 @@ export function isReadByAnswers(object: KubernetesObject, { reader }: Snapshot):
     object.kind === 'Service' ||
     object.kind === 'Namespace' ||
     isWorkload(object) ||
+    getClusterPart(object).tokenSecrets.length > 0 ||
     getClusterPart(object).otherPolicies.length > 0
   )
 }

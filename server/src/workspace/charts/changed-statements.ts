@@ -4,6 +4,7 @@ import { diffArrays } from 'diff'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { findLastIndexBefore } from '../../base/search.ts'
+import { mayHaveTokenSecret } from '../../cluster/account-use.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import {
   buildCallGraph,
@@ -243,5 +244,6 @@ const classifyContent = memoizeByObject((template: ChartFile): 'policy' | 'workl
   const kinds = findTemplateKinds(template.text())
   const isPolicy = (kind: string) => /Role|NetworkPolicy|CSIDriver/.test(kind)
   if (!kinds || kinds.some(isPolicy) || template.text().includes('audit.k8s.io')) return 'policy'
+  if (mayHaveTokenSecret(template.text())) return 'policy'
   return kinds.some(kind => [...WORKLOAD_KINDS, 'Service', 'Namespace'].includes(kind)) ? 'workload' : 'nothing'
 })

@@ -5,6 +5,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
+import { mayHaveTokenSecret } from '../../cluster/account-use.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
@@ -206,6 +207,7 @@ const printsOnlyIrrelevantKinds = memoizeByObject((file: ChartFile): boolean => 
   return (
     kinds?.every(kind => IRRELEVANT_KINDS.includes(kind)) === true &&
     !file.text().includes('audit.k8s.io') &&
+    !mayHaveTokenSecret(file.text()) &&
     !UNINDENTED_OUTPUT.test(file.text()) &&
     !canChangeValues(file)
   )

@@ -3,6 +3,8 @@
 import { namesLabels } from '../../analyzers/network-policy/reads.ts'
 import { createRoleTest, ROLES_AND_BINDINGS, readRoleName } from '../../analyzers/rbac/reads.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import { isAccessBinding } from '../../cluster/access.ts'
+import { type AccountUse, listAccountUses } from '../../cluster/account-use.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -30,17 +32,52 @@ const isSelectable = (object: KubernetesObject): boolean => object.kind === 'Nam
 
 /** The kinds of the policies that can be relevant to changes of these objects. */
 export const listKindsForChanges = (changed: readonly DeployedObject[]): string[] => [
-  ...(changed.some(({ object }) => isRbacObject(object)) ? ROLES_AND_BINDINGS : []),
+  ...(changed.some(({ object }) => isRbacObject(object) || listUses(object).length > 0) ? ROLES_AND_BINDINGS : []),
   ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
 ]
 
 /** Tests whether an object is relevant to the changed ones. `deployments` can have roles that aggregate others. */
 export function createChangeTest(changed: readonly DeployedObject[], deployments: readonly Deployment[]): ReadTest {
   const changedObjects = new Set(changed.map(({ object }) => object))
-  const isRelevantToRbac = createRbacChangeTest([...changedObjects].filter(isRbacObject), deployments)
+  const accountBindings = findBindingsOfAccounts(changed, deployments)
+  const isRelevantToRbac = createRbacChangeTest(
+    [...changedObjects, ...accountBindings].filter(isRbacObject),
+    deployments,
+  )
   const isRelevantToNetwork = createNetworkChangeTest(changed)
   return (object, deployment) =>
-    changedObjects.has(object) || isRelevantToRbac(object) || isRelevantToNetwork({ object, deployment })
+    changedObjects.has(object) ||
+    accountBindings.has(object) ||
+    isRelevantToRbac(object) ||
+    isRelevantToNetwork({ object, deployment })
+}
+
+function listUses(object: KubernetesObject): AccountUse[] {
+  const { workloads, tokenSecrets } = getClusterPart(object)
+  return listAccountUses({ writtenWorkloads: workloads, tokenSecrets })
+}
+
+/** The bindings of the accounts that changed workloads and token Secrets have. A chart can be in any namespace. */
+function findBindingsOfAccounts(
+  changed: readonly DeployedObject[],
+  deployments: readonly Deployment[],
+): Set<KubernetesObject> {
+  const accounts = new Set(
+    changed.flatMap(({ object, deployment }) =>
+      listUses(object).map(({ namespace, account }) =>
+        account !== 'default' && isAssumedNamespace(namespace, deployment) ? account : `${namespace}/${account}`,
+      ),
+    ),
+  )
+  const isChanged = (account: string) => accounts.has(account) || accounts.has(account.slice(account.indexOf('/') + 1))
+  const bindings = accounts.size === 0 ? [] : deployments.flatMap(appliedObjects).filter(isBindingObject)
+  return new Set(
+    bindings.filter(binding =>
+      getClusterPart(binding)
+        .access.filter(isAccessBinding)
+        .some(({ serviceAccounts }) => serviceAccounts.some(isChanged)),
+    ),
+  )
 }
 
 /** The role of a changed binding is relevant, and so is a binding of a changed role. */
@@ -103,5 +140,6 @@ export const serializePods = (object: KubernetesObject): string =>
       [...labels],
       ports.map(({ name, port, protocol }) => [name, port, protocol]),
       hostNetwork,
+      listUses(object).map(({ account }) => account),
     ]),
   )
