@@ -4,6 +4,7 @@
 import { Gunzip } from 'fflate/browser'
 import { once } from '../base/memoize.ts'
 import type { RepositoryBudget } from './repository-budget.ts'
+import { untar } from './tar.ts'
 import type { ChartFile } from './types.ts'
 
 /** In small steps, because each byte can become a thousand. undefined if the budget is too small. */
@@ -28,24 +29,49 @@ function gunzip(packed: Uint8Array, budget: RepositoryBudget): Uint8Array | unde
   return bytes
 }
 
-const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes)
+const decode = (bytes: Uint8Array): string => new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
 
-/** The regular files, with long names in the formats ustar, PAX and GNU. */
-export function* untar(tar: Uint8Array): Generator<[name: string, content: Uint8Array]> {
-  let longName: string | undefined
-  for (let at = 0; at + 512 <= tar.length && tar[at] !== 0; ) {
-    const field = (start: number, length: number) =>
-      decode(tar.subarray(at + start, at + start + length)).split('\0')[0] ?? ''
-    const size = Number.parseInt(field(124, 12), 8)
-    if (!(size >= 0 && at + 512 + size <= tar.length)) throw new Error('invalid header')
-    const content = tar.subarray(at + 512, at + 512 + size)
-    const type = field(156, 1)
-    const prefix = field(257, 6) === 'ustar' ? field(345, 155) : ''
-    if (type === '0' || type === '') yield [longName ?? (prefix && `${prefix}/`) + field(0, 100), content]
-    if (type === 'L') longName = decode(content).split('\0')[0]
-    else longName = type === 'x' ? /^\d+ path=(.*)$/m.exec(decode(content))?.[1] : undefined
-    at += 512 * (1 + Math.ceil(size / 512))
+/** Helm rejects the archive, or what it makes of it is not known. */
+export class ArchivePathError extends Error {}
+
+const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf]
+
+/**
+ * The files of a chart's tar archive by their paths in the chart, like LoadArchiveFiles in Helm. Throws if one cannot
+ * be read. Of two files with one path, Helm uses the first, the last or both, depending on what they are.
+ */
+export function readArchiveFiles(tar: Uint8Array): Map<string, Uint8Array> {
+  const files = new Map<string, Uint8Array>()
+  for (const { name, content } of untar(tar)) {
+    const path = toPathInArchive(name)
+    const hasMark = BYTE_ORDER_MARK.every((byte, i) => content[i] === byte)
+    const bytes = content.subarray(hasMark ? BYTE_ORDER_MARK.length : 0)
+    const earlier = files.get(path)
+    if (earlier && (earlier.length !== bytes.length || earlier.some((byte, i) => byte !== bytes[i])))
+      throw new ArchivePathError(`The archive has different files with the path ${path}.`)
+    files.set(path, bytes)
   }
+  return files
+}
+
+/** Resolves the steps "." and ".." of a relative path, like Go's path.Clean. The top is "". */
+function cleanPath(path: string): string {
+  const steps: string[] = []
+  for (const step of path.split('/')) {
+    if (step === '..' && steps.length > 0 && steps.at(-1) !== '..') steps.pop()
+    else if (step !== '.' && step !== '') steps.push(step)
+  }
+  return steps.join('/')
+}
+
+/** Drops the top folder, whatever its name is. */
+function toPathInArchive(name: string): string {
+  const [, ...rest] = name.split(name.includes('\\') ? '\\' : '/')
+  const written = rest.join('/')
+  const path = cleanPath(written)
+  if (written.startsWith('/') || /^(?:$|\.\.|[a-z]:\/)/i.test(path))
+    throw new ArchivePathError(`The archive has a file with the invalid path ${name}.`)
+  return path
 }
 
 /** Templates and values are parsed as a whole before the first step, and take far more memory than their text. */
@@ -82,9 +108,8 @@ export function unpackChartArchive(
   try {
     const tar = gunzip(archive.bytes ?? new Uint8Array(), budget)
     if (!tar) return 'too large'
-    // The top folder has the chart's name.
-    const files = Array.from(untar(tar), ([name, bytes]) => ({
-      path: `${archive.path}/${name.slice(name.indexOf('/') + 1)}`,
+    const files = Array.from(readArchiveFiles(tar), ([path, bytes]) => ({
+      path: `${archive.path}/${path}`,
       text: once(() => decode(bytes)),
       bytes,
     }))

@@ -4,7 +4,8 @@ import type { RemoteChart } from '../api/download.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compareSemanticVersions, parseSemanticVersion, satisfiesConstraint } from '../kubernetes/helm-constraint.ts'
 import { unpackChartArchive } from './archive.ts'
-import { createHelmIgnoreReader, type Dependency, type Metadata, readChartMetadata } from './metadata.ts'
+import { createHelmIgnoreReader } from './ignore.ts'
+import { type Dependency, type Metadata, readChartMetadata, withRequirements } from './metadata.ts'
 import { parseRemoteChart } from './remote-chart.ts'
 import { OVER_BUDGET, type RepositoryBudget } from './repository-budget.ts'
 import type { ChartFile, Origin } from './types.ts'
@@ -74,17 +75,16 @@ export function loadChartFolder(loader: Loader, folder: string, context: Context
   const chartFile = repository.at(inFolder(folder, 'Chart.yaml'))
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
   if (context.parents.includes(folder)) return `the chart in ${folder || '.'} depends on itself`
-  const ignoreFile = repository.at(inFolder(folder, '.helmignore'))
-  const isIgnored = ignoreFile && createHelmIgnoreReader(repository.budget)(ignoreFile)
+  // The cache has unpacked the archive of a download, and Helm ignores nothing in an archive.
+  const isPackaged = chartFile.download?.source.type === 'chart'
+  const ignoreFile = isPackaged ? undefined : repository.at(inFolder(folder, '.helmignore'))
+  const rules = ignoreFile && createHelmIgnoreReader(repository.budget)(ignoreFile)
+  const isIgnored = (path: string) => !isPackaged && (path.startsWith('templates/.') || rules?.isIgnored(path))
   const start = inFolder(folder, '').length
-  const files = repository
-    .below(folder)
-    .filter(
-      file =>
-        file === chartFile || !(isIgnored?.(file.path.slice(start)) || file.path.startsWith('templates/.', start)),
-    )
+  const files = repository.below(folder).filter(file => file === chartFile || !isIgnored(file.path.slice(start)))
   for (const file of ignoreFile ? [ignoreFile, ...files] : files) read.add(file)
-  return loadFiles(loader, folder, files, context)
+  const chart = loadFiles(loader, folder, files, context)
+  return typeof chart === 'string' || !rules?.error ? chart : { ...chart, error: rules.error }
 }
 
 function loadArchive(loader: Loader, archive: ChartFile, context: Context): LoadedChart | string {
@@ -166,11 +166,15 @@ function groupFiles(folder: string, folderFiles: readonly ChartFile[]) {
   for (const file of folderFiles) {
     const path = file.path.slice(inFolder(folder, '').length)
     const entry = /^charts\/([^/]+)/.exec(path)?.[1]
-    if (entry === undefined) files.set(path, file)
+    if (entry === undefined || path.endsWith('.prov')) files.set(path, file)
     else if (!/^[_.]/.test(entry) && !packed.get(entry)?.push(file)) packed.set(entry, [file])
   }
   return { files, packed }
 }
+
+/** For Helm, requirements.yaml can take the place of Chart.yaml. Such a chart is a gap. */
+const hasMetadata = (folder: string, files: readonly ChartFile[]): boolean =>
+  files.some(({ path }) => path === `${folder}/Chart.yaml` || path === `${folder}/requirements.yaml`)
 
 function loadFiles(
   loader: Loader,
@@ -183,11 +187,9 @@ function loadFiles(
   const { files, packed } = groupFiles(folder, folderFiles)
   const [chartFile, requirements] = [files.get('Chart.yaml'), files.get('requirements.yaml')]
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
-  const metadata = readChartMetadata(chartFile)
-  const dependencies =
-    requirements && readChartMetadata(requirements).dependencies.length > 0
-      ? readChartMetadata(requirements).dependencies
-      : metadata.dependencies
+  const written = readChartMetadata(chartFile)
+  const metadata = requirements ? withRequirements(written, readChartMetadata(requirements)) : written
+  const { dependencies } = metadata
   const origin = context.archive ?? { file: chartFile, start: 0, end: 0 }
   const originOf = (dependency: Dependency | undefined): Origin =>
     context.archive ?? (dependency ? { file: dependency.file, ...dependency.span } : origin)
@@ -197,7 +199,7 @@ function loadFiles(
   for (const [entry, subchartFiles] of packed) {
     const path = inFolder(folder, `charts/${entry}`)
     const file = subchartFiles.find(file => file.path === path)
-    if (file ? !entry.endsWith('.tgz') : !subchartFiles.some(file => file.path === `${path}/Chart.yaml`)) continue
+    if (file ? !entry.endsWith('.tgz') : !hasMetadata(path, subchartFiles)) continue
     const dependency = dependencies.find(
       ({ name }) => entry.startsWith(name) && /^(?:-v?\d|\.tgz$|$)/.test(entry.slice(name.length)),
     )
@@ -223,5 +225,5 @@ function loadFiles(
     else subcharts.push(chart)
   }
   const { isBorrowed, archive } = context
-  return { ...metadata, dependencies, folder, files, subcharts, missing, origin, isArchived: !!archive, isBorrowed }
+  return { ...metadata, folder, files, subcharts, missing, origin, isArchived: !!archive, isBorrowed }
 }

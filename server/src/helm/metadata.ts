@@ -1,12 +1,10 @@
-/** Chart.yaml and .helmignore. */
+/** Reads Chart.yaml. */
 
-import { memoize, memoizeByObject } from '../base/memoize.ts'
+import { memoizeByObject } from '../base/memoize.ts'
 import type { Span } from '../yaml/tree.ts'
-import { attemptWithBudget, createBudgetForText, createRenderBudget, RenderError } from './failure.ts'
+import { attemptWithBudget, createBudgetForText, RenderError } from './failure.ts'
 import { formatGoValue } from './format.ts'
-import { matchesGlob } from './pattern.ts'
 import { readHelmValues } from './read-values.ts'
-import { attemptWithinRepository, type RepositoryBudget } from './repository-budget.ts'
 import { sourceOfChartFile } from './trace.ts'
 import type { ChartFile } from './types.ts'
 import { type Dict, helmValueAt, isDict, isList, type Value } from './value.ts'
@@ -43,13 +41,20 @@ export function readListValue(fields: Value, key: string): Value[] {
   return isList(list) ? list.map(({ value }) => value) : []
 }
 
+/** Go finds the field of a struct in any case. Of several spellings, the one that is sorted last wins. */
+function withLowercaseKeys(fields: Dict): Dict {
+  const sorted = [...fields].sort(([a], [b]) => (a < b ? -1 : 1))
+  return new Map([...fields, ...sorted.map(([key, item]) => [key.toLowerCase(), item] as const)])
+}
+
 export const readChartMetadata = memoizeByObject((file: ChartFile): Metadata => {
   const read = attemptWithBudget(createBudgetForText(file.text()), () =>
     readHelmValues(file.text(), sourceOfChartFile(file)),
   )
-  const [fields, error] = read instanceof RenderError ? [new Map(), read] : [read, undefined]
+  const [fields, error] = read instanceof RenderError ? [new Map(), read] : [withLowercaseKeys(read), undefined]
   const dependencies = readListValue(fields, 'dependencies')
     .filter(isDict)
+    .map(withLowercaseKeys)
     .map(fields => {
       const name = readTextValue(fields, 'name')
       const span = fields.get('name')?.place?.value ?? { start: 0, end: 0 }
@@ -67,40 +72,15 @@ export const readChartMetadata = memoizeByObject((file: ChartFile): Metadata => 
   }
 })
 
-/** Whether a .helmignore excludes a path in its chart, or a folder above it (Helm's ignore/rules.go). */
-export const createHelmIgnoreReader = memoizeByObject((repository: RepositoryBudget) =>
-  memoizeByObject((file: ChartFile) => readIgnoreRules(file, repository)),
-)
-
-function readIgnoreRules(file: ChartFile, repository: RepositoryBudget): (path: string) => boolean {
-  const lines = file
-    .text()
-    .split('\n')
-    .map(line => line.trim())
-  const rules = lines
-    .filter(line => line !== '' && !line.startsWith('#'))
-    .map(line => {
-      const glob = line.replace(/^!/, '').replace(/\/$/, '')
-      return {
-        isNegated: line.startsWith('!'),
-        isForFolders: line.endsWith('/'),
-        isForPath: glob.includes('/'),
-        glob: glob.replace(/^\//, ''),
-      }
-    })
-  // Unlike in Git, "!" excludes everything that does not match.
-  const excludes = (path: string, isFolder: boolean): boolean =>
-    rules.some(
-      ({ isNegated, isForFolders, isForPath, glob }) =>
-        isNegated !==
-        ((isFolder || !isForFolders) && matchesGlob(glob, isForPath ? path : path.slice(path.lastIndexOf('/') + 1))),
-    )
-  const isInExcluded = (path: string): boolean =>
-    path.includes('/') && excludesFolder(path.slice(0, path.lastIndexOf('/')))
-  const excludesFolder = memoize((path: string): boolean => isInExcluded(path) || excludes(path, true))
-  const budget = createRenderBudget()
-  return memoize(
-    (path: string) =>
-      attemptWithinRepository(repository, budget, () => isInExcluded(path) || excludes(path, false)) === true,
-  )
+/** Helm reads requirements.yaml into the same struct as Chart.yaml, so it can replace any field. */
+export function withRequirements(chart: Metadata, requirements: Metadata): Metadata {
+  const fields: Dict = new Map([...chart.fields, ...requirements.fields])
+  return {
+    name: readTextValue(fields, 'name'),
+    version: readTextValue(fields, 'version'),
+    isLibrary: readTextValue(fields, 'type') === 'library',
+    dependencies: requirements.dependencies.length > 0 ? requirements.dependencies : chart.dependencies,
+    fields,
+    error: chart.error,
+  }
 }

@@ -109,7 +109,7 @@ function runOrExplain(template: PlannedTemplate, definitions: Definitions, missi
 function crdsOf({ instances }: Plan, { skips }: Release): Output[] {
   return [...new Set(instances.map(({ chart }) => chart))].flatMap(chart =>
     [...chart.files]
-      .filter(([path, file]) => /^crds\/.*\.(?:ya?ml|json)$/i.test(path) && !skips?.(file))
+      .filter(([path, file]) => /^crds\/.*\.(?:ya?ml|json)$/is.test(path) && !skips?.(file))
       .map(([, file]) => outputOf(createTraced(file.text(), sourceOfFileInChart(chart, file)), originOf(chart, file))),
   )
 }

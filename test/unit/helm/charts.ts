@@ -20,27 +20,26 @@ export const inFolder = (folder: string, texts: Texts): Texts =>
 
 export const shop = (texts: Texts): Texts => inFolder('shop', { 'Chart.yaml': chartYaml('shop'), ...texts })
 
-/** A .tgz in the format ustar, which splits long names. */
-export function pack(texts: Texts): Uint8Array {
-  const blocks = Object.entries(texts).flatMap(([path, text]) => {
-    const [header, content] = [Buffer.alloc(512), Buffer.from(text)]
-    const cut = path.length > 100 ? path.lastIndexOf('/') : -1
-    header.write(path.slice(cut + 1), 0)
-    header.write(path.slice(0, Math.max(cut, 0)), 345)
-    header.write(content.length.toString(8).padStart(11, '0'), 124)
-    header.write('        0', 148)
-    header.write('ustar\x0000', 257)
-    header.write(
-      `${header
-        .reduce((sum, byte) => sum + byte)
-        .toString(8)
-        .padStart(6, '0')}\0`,
-      148,
-    )
-    return [header, content, Buffer.alloc(-content.length & 511)]
-  })
-  return gzipSync(Buffer.concat([...blocks, Buffer.alloc(1024)]))
+/** One entry of a tar archive in the format ustar, which splits long names. `fields` replace texts at offsets of its header. */
+export function tarEntry(path: string, text: string | Uint8Array, fields: Record<number, string> = {}): Buffer {
+  const [header, content] = [Buffer.alloc(512), Buffer.from(text)]
+  const cut = path.length > 100 ? path.lastIndexOf('/') : -1
+  header.write(path.slice(cut + 1), 0)
+  header.write(path.slice(0, Math.max(cut, 0)), 345)
+  header.write(content.length.toString(8).padStart(11, '0'), 124)
+  header.write('        0', 148)
+  header.write('ustar\x0000', 257)
+  for (const [offset, field] of Object.entries(fields)) header.write(field, Number(offset), 'latin1')
+  const checksum = header.reduce((sum, byte) => sum + byte)
+  header.write(`${checksum.toString(8).padStart(6, '0')}\0`, 148)
+  return Buffer.concat([header, content, Buffer.alloc(-content.length & 511)])
 }
+
+export const packEntries = (entries: readonly Buffer[]): Uint8Array =>
+  gzipSync(Buffer.concat([...entries, Buffer.alloc(1024)]))
+
+export const pack = (texts: Texts): Uint8Array =>
+  packEntries(Object.entries(texts).map(([path, text]) => tarEntry(path, text)))
 
 /** `values` are paths of files, or arguments of --set. */
 export function open(texts: Texts, values: readonly string[] = [], more: Partial<Release> = {}) {

@@ -1,5 +1,6 @@
 /** Charts with values and subcharts, and the objects that Helm prints. test/cluster/helm.test.ts asks the real Helm. */
-import { chartYaml, inFolder, pack, shop, type Texts } from './charts.ts'
+import { gzipSync } from 'fflate'
+import { chartYaml, inFolder, pack, packEntries, shop, type Texts, tarEntry } from './charts.ts'
 
 interface Installation {
   title: string
@@ -20,7 +21,86 @@ const dependencies = (...entries: string[]): string =>
 
 const dependingOn = (...entries: string[]): Texts => ({ 'Chart.yaml': chartYaml('shop', dependencies(...entries)) })
 
+const IGNORABLE = ['a.txt', 'b.txt', '!.txt', '{a,b}.txt', '€.txt', 'sub/a.txt']
+
+/** A .helmignore, and which of these templates it excludes. */
+const IGNORE_RULES: readonly [rules: string, ignored: string[]][] = [
+  ['*.{txt,bak}', []],
+  ['{a,b}.txt', ['{a,b}.txt']],
+  ['[!a].txt', ['a.txt', '!.txt', 'sub/a.txt']],
+  ['[^a].txt', ['b.txt', '!.txt', '€.txt']],
+  ['[a-b].t?t', ['a.txt', 'b.txt', 'sub/a.txt']],
+  ['\\!.txt', ['!.txt']],
+  ['templates/*.txt', ['a.txt', 'b.txt', '!.txt', '{a,b}.txt', '€.txt']],
+  ['/templates/sub[^x]a.txt', ['sub/a.txt']],
+  ['*??.txt', ['{a,b}.txt', '€.txt']],
+  ['b*[\nb.txt/\nb*[x-]', []],
+  ['\ufeffb.txt\u0085\r\n\ufeffa.txt', ['b.txt']],
+]
+
+const IGNORING = IGNORE_RULES.map(([rules, ignored]) => ({
+  title: `.helmignore with ${JSON.stringify(rules)}`,
+  files: shop({
+    '.helmignore': rules,
+    ...Object.fromEntries(IGNORABLE.map(name => [`templates/${name}`, `name: "${name}"`])),
+  }),
+  objects: IGNORABLE.filter(name => !ignored.includes(name)).map(name => ({ name })),
+}))
+
+const [MODE, SIZE, TYPE] = [100, 124, 156]
+const DB = tarEntry('db/Chart.yaml', chartYaml('db'))
+const TEMPLATE = 'db/templates/a.yaml'
+const PRINTED = tarEntry(TEMPLATE, 'a: 1')
+
+/** For records of 10 to 99 bytes. */
+const pax = (...records: string[]): Buffer =>
+  tarEntry('pax', records.map(record => `${record.length + 4} ${record}\n`).join(''), { [TYPE]: 'x' })
+
+/** Entries with which an archive prints "a: 1". */
+const ENTRIES: Record<string, Buffer[]> = {
+  'a path that is not clean': [tarEntry('db/./x/..//templates/a.yaml', 'a: 1')],
+  'another top folder': [tarEntry('./templates/a.yaml', 'a: 1')],
+  backslashes: [tarEntry('x/y\\templates\\a.yaml', 'a: 1')],
+  'the type 7': [tarEntry(TEMPLATE, 'a: 1', { [TYPE]: '7' })],
+  'an unknown type': [tarEntry(TEMPLATE, 'a: 1', { [TYPE]: 'Z' })],
+  'the mode of a folder': [PRINTED, tarEntry('db/templates/b.yaml', 'b: 1', { [MODE]: '0040755' })],
+  'a folder with a size': [tarEntry('db/x/', '', { [TYPE]: '5', [SIZE]: '00000002000' }), PRINTED],
+  'a binary size': [tarEntry(TEMPLATE, 'a: 1', { [SIZE]: `\x80${'\0'.repeat(10)}\x04` })],
+  'a name only in a record': [pax(`path=${TEMPLATE}`), tarEntry('', 'a: 1')],
+  'a record inside a record': [pax('comment=\n12 path=db/x'), PRINTED],
+  'a size in a record': [pax('size=00004'), tarEntry(TEMPLATE, 'a: 12')],
+  'a long name before other headers': [
+    tarEntry('long', TEMPLATE, { [TYPE]: 'L' }),
+    tarEntry('link', 'x', { [TYPE]: 'K' }),
+    pax('path=db/other'),
+    tarEntry('db/x', 'a: 1'),
+  ],
+  'the same file twice': [PRINTED, PRINTED],
+  'files that a folder would ignore': [tarEntry('db/.helmignore', '*.yaml'), tarEntry('db/templates/.a.yaml', 'a: 1')],
+  'a byte order mark before an archive': [
+    tarEntry('db/charts/x.tgz', Buffer.concat([Buffer.from('\ufeff'), packEntries([DB, PRINTED])])),
+  ],
+  'a line break in the name of a CRD': [tarEntry('db/crds/a\n#.yaml', 'a: 1')],
+  'a provenance file': [tarEntry('db/charts/a.prov', 'a: 1'), tarEntry(TEMPLATE, '{{ .Files.Get "charts/a.prov" }}')],
+}
+
+const ARCHIVES = Object.entries({
+  ...Object.fromEntries(Object.entries(ENTRIES).map(([title, entries]) => [title, packEntries([DB, ...entries])])),
+  'two gzip streams': Buffer.concat([gzipSync(DB), packEntries([PRINTED])]),
+  'a library that requirements.yaml makes an application': pack({
+    'db/Chart.yaml': chartYaml('db', 'type: library'),
+    'db/requirements.yaml': 'Type: application',
+    [TEMPLATE]: 'a: 1',
+  }),
+}).map(([title, archive]) => ({
+  title: `an archive with ${title}`,
+  files: shop({ 'charts/db.tgz': archive }),
+  objects: [{ a: 1 }],
+}))
+
 export const INSTALLATIONS: readonly Installation[] = [
+  ...IGNORING,
+  ...ARCHIVES,
   {
     title: 'maps merge, lists replace, and null deletes',
     files: shop({

@@ -5,7 +5,18 @@ import { loadHelmChart } from '../../../server/src/helm/chart.ts'
 import { findArgumentsToSwitchOn } from '../../../server/src/helm/offered-values.ts'
 import type { Rendering } from '../../../server/src/helm/types.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
-import { chartYaml, expressionChart, inFolder, objectsIn, open, pack, shop, type Texts } from './charts.ts'
+import {
+  chartYaml,
+  expressionChart,
+  inFolder,
+  objectsIn,
+  open,
+  pack,
+  packEntries,
+  shop,
+  type Texts,
+  tarEntry,
+} from './charts.ts'
 import { FUNCTIONS, LANGUAGE } from './expressions.ts'
 import { INSTALLATIONS } from './installations.ts'
 
@@ -60,6 +71,21 @@ describe('values and subcharts', () => {
     const { render } = open(texts, [], { defaults, values: [{ set: 'd=true', isString: true }] })
     assert.deepEqual(objectsOf(render()), ['{"b":1,"c":2,"d":"true"}'])
   })
+})
+
+describe('what cannot be loaded is a gap', () => {
+  const withEntries = (...entries: Buffer[]) => ({
+    'charts/db.tgz': packEntries([tarEntry('db/Chart.yaml', chartYaml('db')), ...entries]),
+  })
+  it.each<[string, Texts]>([
+    ['a double star in .helmignore', { '.helmignore': '**/a' }],
+    ['a malformed pattern in .helmignore', { '.helmignore': 'a[' }],
+    ['different files with one path', withEntries(tarEntry('db/crds/a.yaml', 'a'), tarEntry('db/./crds/a.yaml', 'b'))],
+    ['a path outside of the chart', withEntries(tarEntry('db/../a', ''))],
+    ['a sparse file', withEntries(tarEntry('db/a', '', { 156: 'S' }))],
+    ['a single block of zeros', withEntries(Buffer.alloc(512), tarEntry('db/a', ''))],
+    ['a subchart with only requirements.yaml', { 'charts/db/requirements.yaml': chartYaml('db') }],
+  ])('%s', (_, texts) => assert.equal(open(shop(texts)).render().gaps.length, 1))
 })
 
 describe('dependencies outside of charts/', () => {
