@@ -46,7 +46,7 @@ export interface Release {
   values: readonly ValuesLayer[]
   /** Files that replace values.yaml, as Flux's "valuesFiles" do. */
   defaults?: readonly ChartFile[] | undefined
-  /** Templates and files in crds/ that are left out, because the caller has their output or does not need it. */
+  /** Templates and files in crds/ that are left out, because the caller does not need their output. */
   skips?: (file: ChartFile) => boolean
 }
 

@@ -1,13 +1,10 @@
 /** The APIs of add-ons: which ones a release asks for in .Capabilities, and which ones CRDs define. */
 
-import { runSync } from '../../base/task.ts'
-import { type Chart, renderChart } from '../../helm/chart.ts'
-import type { ChartFile, Release, Rendering } from '../../helm/types.ts'
+import type { ChartFile, Output, Release, Rendering } from '../../helm/types.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { parseStream } from '../../yaml/stream.ts'
-import { canChangeValues } from './template-kinds.ts'
 
 export interface ReleaseApis {
   /** Those that could change an answer if the cluster had them: "cilium.io/v2", "cilium.io/v2/CiliumNetworkPolicy". */
@@ -44,20 +41,12 @@ function readServedApis(definition: StructReader): string[] {
     .flatMap(api => [api, `${api}/${spec.struct('names')?.text('kind')}`])
 }
 
-/** Renders the skipped files that can have CRDs of a group. */
-export function findDefinedApis(
-  chart: Chart,
-  release: Release,
-  group: string,
-  isSkipped: (file: ChartFile) => boolean,
-): string[] {
-  const canDefine = (file: ChartFile) =>
-    isSkipped(file) && file.text().includes('CustomResourceDefinition') && file.text().includes(group)
-  if (!chart.files.some(canDefine)) return []
-  const { outputs } = runSync(
-    renderChart(chart, { ...release, skips: file => !canDefine(file) && !canChangeValues(file) }),
-  )
+/** The APIs of the CRDs that downloaded files have printed, and that name a group. They are not among the objects. */
+export function findDefinedApis(outputs: readonly Pick<Output, 'origin' | 'text'>[], group: string): string[] {
   return outputs
+    .filter(
+      ({ origin, text }) => origin.file.download && text.includes('CustomResourceDefinition') && text.includes(group),
+    )
     .flatMap(({ text }) => parseStream(text.replace(SCHEMA_LINES, '')).documents)
     .map(({ document }) => createReader(document.root, []))
     .flatMap(definition => (definition.text('kind') === 'CustomResourceDefinition' ? readServedApis(definition) : []))

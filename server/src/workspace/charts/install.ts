@@ -2,10 +2,9 @@
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import { memoize } from '../../base/memoize.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
-import { mayHaveTokenSecret } from '../../cluster/account-use.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
@@ -64,7 +63,7 @@ export const installedChartOf = ({ rendered }: KubernetesObject): InstalledChart
 interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
   /** Objects without a namespace do not get that of the release, as in `helm template`. */
   keepsNamespaces?: boolean
-  /** The same release before a template was switched on. It has the output of all files that no answer reads. */
+  /** The same release before a template was switched on. What it has printed too is not parsed again. */
   base?: Installation | undefined
   /** Only the templates that can print one of these kinds are rendered. */
   onlyKinds?: readonly string[] | undefined
@@ -72,8 +71,6 @@ interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
 
 /**
  * Renders a chart and parses its output, like "helm template". What cannot be rendered or parsed becomes a gap.
- * Templates that only print kinds without effect on an answer, such as dashboards, are taken from `base`, an earlier
- * rendering, and are skipped in downloaded charts.
  */
 export function* installRelease(
   chart: Chart,
@@ -81,20 +78,11 @@ export function* installRelease(
   fileAt: FileAt,
   settings: InstallSettings = {},
 ): Task<Installation> {
-  const { base, inlineValues, onlyKinds } = settings
-  const skips = (file: ChartFile) => {
-    if (onlyKinds) return !canPrintKind(file, onlyKinds) && !canChangeValues(file)
-    return (base !== undefined || file.download !== undefined) && printsOnlyIrrelevantKinds(file)
-  }
-  const rendering = yield* renderChart(chart, { ...release, skips })
+  const { inlineValues, onlyKinds } = settings
+  const skips = onlyKinds && ((file: ChartFile) => !canPrintKind(file, onlyKinds) && !canChangeValues(file))
+  const rendering = yield* renderChart(chart, { ...release, ...(skips && { skips }) })
   const installed = { chart, release, inlineValues }
-  const reusedOutputs = [...(base?.printed ?? [])].flatMap(([file, outputs]) =>
-    printsOnlyIrrelevantKinds(file) ? outputs : [],
-  )
-  const printed = [
-    ...reusedOutputs,
-    ...(yield* flatMapTask(rendering.outputs, output => [parseOutput(output, installed, fileAt, settings)])),
-  ]
+  const printed = yield* flatMapTask(rendering.outputs, output => [parseOutput(output, installed, fileAt, settings)])
   const unparsed = printed.find(output => !output.objects)
   const renderingGaps = [...rendering.gaps]
   if (unparsed) renderingGaps.push({ origin: unparsed.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
@@ -110,7 +98,7 @@ export function* installRelease(
     ],
     assumptions: listRenderingAssumptions(rendering, release),
     absentApis: findAbsentApis(rendering, release, file => canPrintKind(file, API_DEPENDENT_KINDS) || hasFailure),
-    findSkippedApis: memoize(group => findDefinedApis(chart, release, group, skips)),
+    findSkippedApis: memoize(group => findDefinedApis(printed, group)),
     silent: rendering.silent,
   }
 }
@@ -194,30 +182,6 @@ function listUnreadGaps(chart: Chart, { values, defaults = [] }: Release): Gap[]
     gapsOfUnread,
   )
 }
-
-/**
- * Whether a file only prints CRDs, dashboards and the like. They are most of a large chart, and a policy that is switched on
- * does not change what they mean for an answer. The outputs of an archive cannot be told apart, so it has no such files.
- */
-const printsOnlyIrrelevantKinds = memoizeByObject((file: ChartFile): boolean => {
-  if (file.path.includes('.tgz/')) return false
-  if (/(?:^|\/)crds\//.test(file.path) && !file.path.includes('templates/')) return true
-  const kinds = file.path.includes('templates/') ? findTemplateKinds(file.text()) : undefined
-  // A template can also change the values for later ones.
-  return (
-    kinds?.every(kind => IRRELEVANT_KINDS.includes(kind)) === true &&
-    !file.text().includes('audit.k8s.io') &&
-    !mayHaveTokenSecret(file.text()) &&
-    !UNINDENTED_OUTPUT.test(file.text()) &&
-    !canChangeValues(file)
-  )
-})
-
-/** An action at the start of a line that prints without indenting. It can print any further object. */
-const UNINDENTED_OUTPUT =
-  /^\{\{-?\s*(?![-\s]|(?:if|else|end|with|range|define|fail)\b|\$\w* *:?=|\/\*)(?!.*indent +[1-9])/m
-
-const IRRELEVANT_KINDS = ['CustomResourceDefinition', 'ConfigMap', 'Secret', 'PrometheusRule']
 
 const POLICY_KIND = /^kind:.*(?:NetworkPolicy|Role|CSIDriver)/m
 

@@ -13,6 +13,7 @@ import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Span } from '../../yaml/tree.ts'
 import type { SourceFile } from '../source-file.ts'
 import { mayBeManifest } from '../supported-objects.ts'
+import { findPlainKinds } from './plain-documents.ts'
 import { findTemplateKinds } from './template-kinds.ts'
 
 export type FileAt = (path: string) => SourceFile | undefined
@@ -30,7 +31,7 @@ export function readRenderedObjects(
   const isWhole = fileAt(output.origin.file.path)?.isWhole
   const documents = cutDocuments(output.text)
     .map(({ start, end }) => ({ start, text: output.text.slice(start, end) }))
-    .filter(({ text }) => isWhole || mayBeManifest({ uri: '', text }))
+    .filter(({ text }) => isWhole || canMatter(text, output.origin.file))
   if (!documents.every(({ text }) => budget.charge('output', estimateValues(text)))) return undefined
   const earlier = lastDocuments.get(output.origin.file)
   const parsed = new Map(documents.map(({ text }) => [text, earlier?.get(text) ?? parseDocument(text)]))
@@ -43,7 +44,17 @@ export function readRenderedObjects(
 }
 
 /**
- * The same for a first look at a chart: only objects of these kinds, and they do not lead back to their templates. To
+ * Whether a printed document has to be parsed. Only one whose kind is certain can be left out. The CRDs of a download
+ * are most of a large chart, and no one checks them.
+ */
+function canMatter(text: string, { download }: ChartFile): boolean {
+  const kinds = findPlainKinds(text)
+  if (kinds?.length !== 1 || kinds[0] === 'Secret') return true
+  return !(download && kinds[0] === 'CustomResourceDefinition') && mayBeManifest({ uri: '', text })
+}
+
+/**
+ * Parses an output for a first look at a chart: only objects of these kinds, and they do not lead back to their templates. To
  * find those lines takes a fifth of the time.
  */
 export function readObjectsOfKinds(
