@@ -6,9 +6,11 @@ import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { canBeDownloaded, remoteSourceOf } from '../../cluster/gap.ts'
-import { otherVersion, type Versions } from '../../objects/changes.ts'
+import { mapVersions, otherVersion, type Versions } from '../../objects/changes.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import type { PlacedStatement } from '../../workspace/charts/chart-deployment.ts'
 import { type ChartDeployment, isChart } from '../../workspace/charts/chart-deployment.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -81,7 +83,8 @@ function* findChangesBehindValues(
     const before = charts.before ? [yield* charts.before.withValues(set)] : []
     const after = [yield* charts.after.withValues(set)]
     const condition = `whether ${listAnd(set)} ${set.length > 1 ? 'are' : 'is'} set`
-    return { before, after, condition, place: targets[0] && toChangedLine(targets[0]) }
+    const parts = findChangedOptionalParts(snapshots, { before, after })
+    return { before, after, parts, condition, place: targets[0] && toChangedLine(targets[0]) }
   })
   const unreached = distinctBy(
     coverages.flatMap(coverage => coverage.unreached),
@@ -134,17 +137,24 @@ function describeChangedDependencies({
  * applied by hand, and a component or a comment can be taken in later.
  */
 function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): SwitchedPair[] {
-  const resources = [...pair.before, ...pair.after].flatMap(deployment => deployment.resources)
-  const changed = resources.flatMap(({ object, optional }) =>
-    optional !== undefined &&
-    isReadByAnswers(object, snapshots.after) &&
-    !isFileUnchanged(resolvePath(object.uri), snapshots)
-      ? optional
-      : [],
-  )
-  const parts = [...new Set(changed)]
+  const parts = findChangedOptionalParts(snapshots, pair)
   if (parts.length === 0) return []
   const names = parts.map(snapshots.after.nameOf)
   const condition = `whether ${formatShortList(names, unquoted)} ${names.length > 1 ? 'are' : 'is'} applied`
   return [{ ...pair, parts, condition }]
+}
+
+/** Values and downloads can change what a chart prints, so there the output counts, and not the file. */
+function findChangedOptionalParts(snapshots: Versions<Snapshot>, pair: Versions<readonly Deployment[]>): string[] {
+  const resources = mapVersions(version =>
+    pair[version].flatMap(deployment => deployment.resources).filter(({ optional }) => optional !== undefined),
+  )
+  const texts = mapVersions(version => new Set(resources[version].map(({ object }) => object.document.text)))
+  const isChanged = ({ rendered, document, uri }: KubernetesObject) =>
+    (rendered && !(texts.before.has(document.text) && texts.after.has(document.text))) ||
+    !isFileUnchanged(resolvePath(uri), snapshots)
+  const changed = [...resources.before, ...resources.after].filter(
+    ({ object }) => isReadByAnswers(object, snapshots.after) && isChanged(object),
+  )
+  return [...new Set(changed.flatMap(({ optional }) => optional ?? []))]
 }

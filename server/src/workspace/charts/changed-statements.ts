@@ -196,12 +196,7 @@ const listKeyPrefixes = (steps: readonly string[]): string[] => steps.map((_, i)
  * statement. It errs on the side of "yes".
  */
 function canChangeAnswer(target: PlacedStatement, graph: CallGraph): boolean {
-  if (
-    target.statement.type === 'text' &&
-    /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(target)) &&
-    !isTestHook(target.file)
-  )
-    return true
+  if (target.statement.type === 'text' && /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(target))) return true
   const contents = listContents(target, graph)
   // Nothing includes its definition by name, so only its own text tells what it is for.
   if (contents.size === 0) return POLICY_FIELD.test(getStatementText(target))
@@ -221,26 +216,12 @@ function canStartDocument(target: PlacedStatement): boolean {
   const prints = statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)
   const isAtLineStart = statement.start === 0 || file.text()[statement.start - 1] === '\n'
   const isHarmless = /indent +[1-9]|\b(?:fail|required)\b/.test(getStatementText(target))
-  return (
-    prints &&
-    definition === undefined &&
-    isAtLineStart &&
-    !isHarmless &&
-    !file.path.endsWith('NOTES.txt') &&
-    !isTestHook(file)
-  )
+  return prints && definition === undefined && isAtLineStart && !isHarmless && !file.path.endsWith('NOTES.txt')
 }
-
-/** `helm test` creates these objects, and an installation does not. */
-const isTestHook = memoizeByObject(
-  (template: ChartFile): boolean =>
-    /["']?helm\.sh\/hook["']?: *["']?test[\w-]*["']? *$/m.test(template.text()) &&
-    !/^---/m.test(template.text().slice(4)),
-)
 
 /** The most important thing that a template can print. */
 const classifyContent = memoizeByObject((template: ChartFile): 'policy' | 'workload' | 'nothing' => {
-  if (template.path.endsWith('NOTES.txt') || isTestHook(template)) return 'nothing'
+  if (template.path.endsWith('NOTES.txt')) return 'nothing'
   const kinds = findTemplateKinds(template.text())
   const isPolicy = (kind: string) => /Role|NetworkPolicy|CSIDriver/.test(kind)
   if (!kinds || kinds.some(isPolicy) || template.text().includes('audit.k8s.io')) return 'policy'

@@ -23,7 +23,7 @@ import type { ReleaseApis } from './apis.ts'
 import { findAbsentApis, findDefinedApis } from './apis.ts'
 import { chartFoldersAround } from './chart-paths.ts'
 import { toFolderPrefix } from './find-charts.ts'
-import { type FileAt, readObjectsOfKinds, readRenderedObjects } from './rendered-objects.ts'
+import { type FileAt, isInstalledByHelm, readObjectsOfKinds, readRenderedObjects } from './rendered-objects.ts'
 import { canChangeValues, canPrintKind, findTemplateKinds } from './template-kinds.ts'
 
 export interface Installation extends Build, ReleaseApis {
@@ -105,7 +105,7 @@ export function* installRelease(
 
 /**
  * Parses what one template printed, unless the earlier rendering printed the same text. Invalid YAML gives no
- * resources.
+ * resources, and those of tests are switched off.
  */
 function parseOutput(
   output: Output,
@@ -121,9 +121,10 @@ function parseOutput(
     : readRenderedObjects(output, fileAt, budget)
   for (const { rendered } of objects ?? []) if (rendered) installedCharts.set(rendered, installed)
   const valid = (objects ?? []).filter(({ document }) => document.problems.length === 0)
-  const resources = valid.map(object =>
-    toResource(keepsNamespaces ? object : inDefaultNamespace(object, installed.release.namespace)),
-  )
+  const resources = valid.map(object => ({
+    ...toResource(keepsNamespaces ? object : inDefaultNamespace(object, installed.release.namespace)),
+    ...(!isInstalledByHelm(object) && { optional: output.origin.file.path }),
+  }))
   return { origin: output.origin, text: output.text, objects, resources }
 }
 

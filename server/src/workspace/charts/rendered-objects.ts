@@ -66,12 +66,12 @@ export function readObjectsOfKinds(
     .map(({ start, end }) => output.text.slice(start, end))
     .filter(text => findTemplateKinds(text)?.some(kind => kinds.includes(kind)) ?? true)
   if (!texts.every(text => budget.charge('output', estimateValues(text)))) return undefined
-  return texts.flatMap(text => listInstalledObjects(output.origin.file.path, parseDocument(text), 0))
+  return texts.flatMap(text => listPrintedObjects(output.origin.file.path, parseDocument(text), 0))
 }
 
-const listInstalledObjects = (uri: string, document: YamlDocument, index: number): KubernetesObject[] =>
+const listPrintedObjects = (uri: string, document: YamlDocument, index: number): KubernetesObject[] =>
   objectsOfDocument(uri, { document, index, offset: 0, line: 0 }).filter(
-    object => object.outerPath.length === 0 && object.kind !== undefined && isInstalled(object),
+    object => object.outerPath.length === 0 && object.kind !== undefined,
   )
 
 /** About how many values a YAML text has, without parsing it: each needs a line, or one of these signs. */
@@ -109,13 +109,14 @@ function readDocumentObjects(
     const written = rendered.sourceOf(span)
     return head.object.toRange((written.object.outer === outer ? written : head).span)
   }
-  return listInstalledObjects(uri, document, index).map(object =>
+  return listPrintedObjects(uri, document, index).map(object =>
     createKubernetesObject({ ...object, outer, rendered, toRange }),
   )
 }
 
-function isInstalled({ root }: KubernetesObject): boolean {
-  const hooks = createReader(root, []).struct('metadata')?.struct('annotations')?.optionalText('helm.sh/hook')
+/** Whether `helm install` or a later command other than `helm test` creates an object. Of a List, Helm only reads its own hook. */
+export function isInstalledByHelm({ document }: KubernetesObject): boolean {
+  const hooks = createReader(document.root, []).struct('metadata')?.struct('annotations')?.optionalText('helm.sh/hook')
   if (hooks === undefined) return true
   const events = hooks
     .split(',')
