@@ -26,6 +26,8 @@ export interface Coverage {
   renderings: { set: string[]; targets: PlacedStatement[]; isMadeUp: boolean }[]
   /** Those for which no values were found, or not all were tried. */
   unreached: PlacedStatement[]
+  /** The places where the effect of a change depends on what a template reads from the cluster. */
+  decidedByCluster?: PlacedStatement[]
 }
 
 /** undefined if a template fails with these values. */

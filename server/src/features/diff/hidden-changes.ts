@@ -8,7 +8,7 @@ import { listAnd } from '../../base/wording.ts'
 import { canBeDownloaded, remoteSourceOf } from '../../cluster/gap.ts'
 import { mapVersions, otherVersion, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { PlacedStatement } from '../../workspace/charts/chart-deployment.ts'
+import type { Coverage, PlacedStatement } from '../../workspace/charts/chart-deployment.ts'
 import { type ChartDeployment, isChart } from '../../workspace/charts/chart-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
@@ -64,7 +64,7 @@ function* findChangesBehindValues(
   charts: { before: ChartDeployment | undefined; after: ChartDeployment },
 ): Task<HiddenChanges> {
   const { nameOf } = snapshots.after
-  const coverages = yield* mapTask(['after', 'before'] as const, function* (version) {
+  const coverages = yield* mapTask(['after', 'before'] as const, function* (version): Task<Coverage> {
     const { fileAt } = snapshots[otherVersion(version)].project()
     const chart = charts[version]
     return chart ? yield* chart.coverChanges(path => fileAt(path)?.text()) : { renderings: [], unreached: [] }
@@ -90,9 +90,17 @@ function* findChangesBehindValues(
     coverages.flatMap(coverage => coverage.unreached),
     ({ file }) => file.path,
   )
+  const decidedByCluster = distinctBy(
+    coverages.flatMap(coverage => coverage.decidedByCluster ?? []),
+    ({ file }) => file.path,
+  ).filter(({ file }) => !unreached.some(placed => placed.file.path === file.path))
   return {
     switched,
     notCompared: [
+      ...decidedByCluster.map(toChangedLine).map(({ path, line }) => ({
+        deployment,
+        reason: `${path}:${line}, which depends on the cluster or on a random value`,
+      })),
       ...unreached.map(toChangedLine).map(({ path, line }) => ({
         deployment,
         reason: `${path}:${line}, for which no values were found that switch it on`,

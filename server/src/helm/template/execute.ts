@@ -43,8 +43,15 @@ export interface Environment {
 export interface Tracer {
   /** For an "if", "with" or "range", its condition comes next. */
   onStatement(statement: Statement): void
-  onConstant(text: string): void
+  onStatementEnd?(statement: Statement): void
+  onConstant?(text: string): void
   onBranch(control: Control, branch: Branch): void
+  onDot?(): void
+  /** `scope` is the same object for the variables of one run of a template. */
+  onVariable?(scope: object, slot: number): void
+  onAssignment?(scope: object, pipeline: Pipeline): void
+  /** The arguments of a function are evaluated. A "range" counts as one. */
+  onCall?(name: string, args: readonly Value[]): void
 }
 
 export type Branch = 'body' | 'otherwise'
@@ -105,6 +112,7 @@ function runAll(frame: Frame, statements: readonly Statement[], dot: Result): Ju
     frame.tracer?.onStatement(statement)
     try {
       const jump = run(frame, statement, dot)
+      frame.tracer?.onStatementEnd?.(statement)
       if (jump) return jump
     } catch (thrown) {
       const error = toRenderError(thrown)
@@ -167,7 +175,9 @@ function entriesOf(value: Value): [key: Value, value: Value][] {
 
 function runRange(frame: Frame, control: Control, dot: Result): Jump {
   const { pipeline, body, otherwise } = control
-  const entries = entriesOf(toPlainValue(evaluatePipeline(frame, pipeline, dot)))
+  const collection = toPlainValue(evaluatePipeline(frame, pipeline, dot))
+  const entries = entriesOf(collection)
+  frame.tracer?.onCall?.('range', [collection])
   frame.tracer?.onBranch(control, entries.length > 0 ? 'body' : 'otherwise')
   spendSteps(entries.length * (1 + pipeline.slots.length / 16))
   for (const entry of entries) {
@@ -178,17 +188,19 @@ function runRange(frame: Frame, control: Control, dot: Result): Jump {
 }
 
 /** nil leaves a pipeline as "no value". That is why `(.missing).key` works, while `.missing.key` fails. */
-function evaluatePipeline(frame: Frame, { slots, commands }: Pipeline, dot: Result): Result {
+function evaluatePipeline(frame: Frame, pipeline: Pipeline, dot: Result): Result {
+  const { slots, commands } = pipeline
   let piped: Result[] = []
   for (const command of commands) piped = [evaluateCommand(frame, command, dot, piped) ?? undefined]
   spendSteps(slots.length / 16)
   for (const slot of slots) frame.variables[slot] = piped[0]
+  if (slots.length > 0) frame.tracer?.onAssignment?.(frame.variables, pipeline)
   return piped[0]
 }
 
 function evaluateOperand(frame: Frame, head: Operand, dot: Result): Result {
   if (head.type !== 'constant') return evaluateCommand(frame, { head, args: [] }, dot, [])
-  if (typeof head.value === 'string') frame.tracer?.onConstant(head.value)
+  if (typeof head.value === 'string') frame.tracer?.onConstant?.(head.value)
   return head.value ?? undefined
 }
 
@@ -196,6 +208,8 @@ function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, pip
   const { fields } = head
   spendSteps(1 + args.length + fields.length)
   if (head.type === 'function' && fields.length === 0) return callFunction(frame, head.name, args, dot, piped)
+  if (head.type === 'dot') frame.tracer?.onDot?.()
+  if (head.type === 'variable') frame.tracer?.onVariable?.(frame.variables, head.slot)
   let result = dot
   if (head.type === 'constant') result = head.value
   else if (head.type === 'variable')
@@ -239,6 +253,7 @@ function callFunction(
   }
   const given = args.map(arg => evaluateOperand(frame, arg, dot))
   given.push(...piped)
+  frame.tracer?.onCall?.(name, given.map(toPlainValue))
   if (name === 'include')
     return invokeFunction(
       name,

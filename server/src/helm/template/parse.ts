@@ -21,6 +21,8 @@ export interface Command {
 export interface Pipeline {
   /** The variables that it declares or assigns. */
   slots: number[]
+  /** It has "=", so the variables are declared elsewhere. */
+  isAssignment: boolean
   commands: Command[]
 }
 
@@ -113,7 +115,7 @@ function parsePipeline(parser: Parser): Pipeline {
     while (!isAtEnd() && peek(parser) !== '|') command.args.push(parseOperand(parser))
     commands.push(command)
   } while (accept(parser, '|') && !isAtEnd())
-  return { slots: names.map(name => (isAssignment ? slotOf : declare)(parser, name)), commands }
+  return { slots: names.map(name => (isAssignment ? slotOf : declare)(parser, name)), isAssignment, commands }
 }
 
 function parseLastPipeline(parser: Parser): Pipeline {

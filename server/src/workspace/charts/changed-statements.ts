@@ -4,6 +4,7 @@ import { diffArrays } from 'diff'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { findLastIndexBefore } from '../../base/search.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import { mayHaveTokenSecret } from '../../cluster/account-use.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import {
@@ -14,30 +15,42 @@ import {
   type PlacedStatement,
 } from '../../helm/call-graph.ts'
 import type { Chart } from '../../helm/chart.ts'
-import type { CoverageGoal } from '../../helm/cover.ts'
+import { findUndecidedStatements } from '../../helm/cluster-reads.ts'
+import type { Coverage, CoverageGoal } from '../../helm/cover.ts'
 import type { Statement } from '../../helm/template/parse.ts'
-import type { ChartFile } from '../../helm/types.ts'
+import type { ChartFile, Release } from '../../helm/types.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { findChangedInputKeys, valuesTextInput } from '../gap-inputs.ts'
+import { findPlainKinds } from './plain-documents.ts'
 import { findTemplateKinds } from './template-kinds.ts'
-import { isAtReadField } from './workload-fields.ts'
+import { isAtReadField, listFieldsAt } from './workload-fields.ts'
 
 /** The text of a file in the other version; undefined if it has none. */
 export type CounterpartOf = (path: string) => string | undefined
 
-/**
- * The statements that a diff has to run: those that a change concerns, and that can print something which an answer reads.
- * Changes of downloaded charts do not count.
- */
-export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf): CoverageGoal[] {
+/** What a change of a chart has touched. */
+export interface ChangedStatements {
+  graph: CallGraph
+  edited: ReadonlySet<PlacedStatement>
+  /** Those that may read a changed value or file. */
+  reading: readonly PlacedStatement[]
+}
+
+/** undefined if no file has changed. Changes of downloaded charts do not count. */
+export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf): ChangedStatements | undefined {
   const changedFiles = chart.files.filter(
     file => !file.download && !file.path.endsWith('.tgz') && file.text() !== counterpartOf(file.path),
   )
-  if (changedFiles.length === 0) return []
+  if (changedFiles.length === 0) return undefined
   const graph = buildCallGraph(chart.loaded)
   const counterpartText = (file: ChartFile) => counterpartOf(file.path) ?? ''
   const edited = new Set(changedFiles.flatMap(file => statementsOnChangedLines(file, graph, counterpartText(file))))
   const reading = changedFiles.flatMap(file => statementsReadingFile(file, counterpartText(file), graph))
+  return { graph, edited, reading }
+}
+
+/** The statements that a diff has to run: those that a change concerns, and that can print something which an answer reads. */
+export function listCoverageGoals({ graph, edited, reading }: ChangedStatements): CoverageGoal[] {
   const targets = [...new Set([...edited, ...reading])].filter(target => canChangeAnswer(target, graph))
 
   const isInPolicy = (target: PlacedStatement) => listContents(target, graph).has('policy')
@@ -50,7 +63,7 @@ export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf
     ...targets.map(target => ({
       target,
       needsBothBranches: canDecide(target),
-      isBeyondValues: canDecide(target) && isInPolicy(target) && dependsOnInstallation(target),
+      isBeyondValues: canDecide(target) && isInPolicy(target) && comparesReleaseName(target),
     })),
     ...choosingKind.map(target => ({ target, needsBothBranches: true, isOptional: true })),
   ]
@@ -59,16 +72,72 @@ export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf
 const getStatementText = ({ file, statement }: PlacedStatement): string =>
   file.text().slice(statement.start, statement.end)
 
-/**
- * Whether code asks how or under which name the chart is installed. No value can set that, so only one of its cases is
- * rendered.
- */
-function dependsOnInstallation(target: PlacedStatement): boolean {
+/** Whether code asks under which name the chart is installed. No value can set that, so only one of its cases is rendered. */
+function comparesReleaseName(target: PlacedStatement): boolean {
   if (target.statement.type === 'text') return false
   const code = getStatementText(target)
-  const comparesRelease =
-    /\.Release\.Name/.test(code) && /\b(?:eq|ne|has\w*|contains|get|index|regexMatch)\b/.test(code)
-  return comparesRelease || /\.Release\.(?:IsUpgrade|IsInstall|Revision)|\blookup\b/.test(code)
+  return /\.Release\.Name/.test(code) && /\b(?:eq|ne|has\w*|contains|get|index|regexMatch)\b/.test(code)
+}
+
+/**
+ * The places where a change together with something that is read from the cluster decides a policy, or the account or
+ * the labels of a workload. It renders the release with its own values and with those of the
+ * coverage. Templates with a change that no values reach are left out, because they are listed anyway.
+ */
+export function* findPlacesDecidedByCluster(
+  { graph, edited, reading }: ChangedStatements,
+  chart: Chart,
+  release: Release,
+  { renderings, unreached }: Coverage,
+): Task<PlacedStatement[]> {
+  if (edited.size + reading.length === 0) return []
+  const written = unwrapStatements(new Set(graph.statements))
+  const changes = {
+    edited: unwrapStatements(edited),
+    reading: unwrapStatements(new Set(reading)),
+    isWritten: (statement: Statement) => written.has(statement),
+  }
+  const results = yield* mapTask([[], ...renderings.map(({ set }) => set)], set => {
+    const values = [...release.values, ...set.map(argument => ({ set: argument }))]
+    return findUndecidedStatements(chart.loaded, { ...release, values }, changes, chart.budget)
+  })
+  if (results.includes(undefined)) return [...edited, ...reading].filter(target => canChangeAnswer(target, graph))
+  const listedTemplates = new Set(unreached.flatMap(target => [...graph.pathTo(target).templates]))
+  return graph.statements.filter(
+    placed =>
+      placed.definition === undefined &&
+      !listedTemplates.has(placed.file) &&
+      results.some(undecided => undecided?.has(placed.statement)) &&
+      canDecideAccess(placed),
+  )
+}
+
+/** Charts choose the version of an API by what the cluster serves. That changes no access. */
+const FIELDS_WITHOUT_ACCESS = ['apiVersion', 'annotations']
+
+/** The fields of a workload that say who it is. */
+const IDENTITY_FIELDS = ['kind', 'namespace', 'labels', 'selector', 'serviceAccount', 'serviceAccountName']
+
+/** Whether a statement of a template, or the branches of a condition, print a policy or the identity of a workload. */
+function canDecideAccess(placed: PlacedStatement): boolean {
+  const { file, statement } = placed
+  const span = { start: statement.start, end: findEnd(statement) }
+  const text = file.text()
+  const next = text.indexOf('\n---', span.end)
+  const documents = text.slice(text.lastIndexOf('\n---', span.start) + 1, next < 0 ? text.length : next)
+  const content = canStartDocument(placed) ? 'policy' : classifyText(documents)
+  if (content === 'nothing' || file.path.endsWith('NOTES.txt')) return false
+  const fields = listFieldsAt(file, span)
+  // A condition without text of its own can end a loop, or set a variable.
+  if (content === 'policy')
+    return fields.length === 0 || fields.some(field => !FIELDS_WITHOUT_ACCESS.includes(field ?? ''))
+  return fields.some(field => field === undefined || IDENTITY_FIELDS.includes(field))
+}
+
+/** The span of a condition ends before its branches. */
+function findEnd(statement: Statement): number {
+  const last = isControlStatement(statement) ? (statement.otherwise.at(-1) ?? statement.body.at(-1)) : undefined
+  return last ? findEnd(last) : statement.end
 }
 
 /** The code on a line with "kind:", and the conditions with such a line in both of their branches. */
@@ -219,12 +288,23 @@ function canStartDocument(target: PlacedStatement): boolean {
   return prints && definition === undefined && isAtLineStart && !isHarmless && !file.path.endsWith('NOTES.txt')
 }
 
-/** The most important thing that a template can print. */
-const classifyContent = memoizeByObject((template: ChartFile): 'policy' | 'workload' | 'nothing' => {
-  if (template.path.endsWith('NOTES.txt')) return 'nothing'
-  const kinds = findTemplateKinds(template.text())
+type Content = 'policy' | 'workload' | 'nothing'
+
+const classifyContent = memoizeByObject(
+  (template: ChartFile): Content => (template.path.endsWith('NOTES.txt') ? 'nothing' : classifyText(template.text())),
+)
+
+const ACTION = /\{\{.*?(?:\}\}|$)/gs
+
+/** The most important thing that some documents of a template can print. One that hides its kind can be a policy. */
+function classifyText(text: string): Content {
+  const kinds = findTemplateKinds(text)
+  const hidesKind = text
+    .replace(ACTION, '')
+    .split(/^---/m)
+    .some(document => findPlainKinds(document) === undefined)
   const isPolicy = (kind: string) => /Role|NetworkPolicy|CSIDriver/.test(kind)
-  if (!kinds || kinds.some(isPolicy) || template.text().includes('audit.k8s.io')) return 'policy'
-  if (mayHaveTokenSecret(template.text())) return 'policy'
+  if (mayHaveTokenSecret(text)) return 'policy'
+  if (!kinds || hidesKind || kinds.some(isPolicy) || text.includes('audit.k8s.io')) return 'policy'
   return kinds.some(kind => [...WORKLOAD_KINDS, 'Service', 'Namespace'].includes(kind)) ? 'workload' : 'nothing'
-})
+}

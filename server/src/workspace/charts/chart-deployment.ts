@@ -16,7 +16,12 @@ import type { Deployment } from '../deployment.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
 import { resolveVersionRange } from '../options.ts'
 import type { Project } from '../project.ts'
-import { type CounterpartOf, findChangedStatements } from './changed-statements.ts'
+import {
+  type CounterpartOf,
+  findChangedStatements,
+  findPlacesDecidedByCluster,
+  listCoverageGoals,
+} from './changed-statements.ts'
 import { relativePath, toFolderPrefix } from './find-charts.ts'
 import { type Installation, installRelease } from './install.ts'
 import { searchInTemplates } from './policy-templates.ts'
@@ -24,6 +29,7 @@ import { listWrittenKinds } from './template-kinds.ts'
 
 export type { PlacedStatement } from '../../helm/call-graph.ts'
 export { compareChartVersions } from '../../helm/chart.ts'
+export type { Coverage } from '../../helm/cover.ts'
 
 /** What a question can tell about a release. The definition of the deployment wins over it. */
 export interface ReleaseChoice {
@@ -198,8 +204,12 @@ function createValueSearches(
       const set = yield* switches(template)()
       return set && { set, deployment: yield* withValues(set) }
     },
-    coverChanges: counterpartOf =>
-      coverStatements(chart.loaded, release, findChangedStatements(chart, counterpartOf), chart.budget),
+    *coverChanges(counterpartOf) {
+      const changed = findChangedStatements(chart, counterpartOf)
+      if (!changed) return { renderings: [], unreached: [] }
+      const coverage = yield* coverStatements(chart.loaded, release, listCoverageGoals(changed), chart.budget)
+      return { ...coverage, decidedByCluster: yield* findPlacesDecidedByCluster(changed, chart, release, coverage) }
+    },
     coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
     findSwitches: kinds => switchesOfKinds(kinds)(),
   }

@@ -41,23 +41,27 @@ const NEVER_READ = new Set([
 const CODE_LINE = /^\s*(?:\{\{-?\s*(?:if|else|with|range|end|\$\w+ :?=).*\}\}\s*)?$/
 
 /** Whether a part of the template of a workload can be in a field that an answer reads. */
-export function isAtReadField(template: ChartFile, { start, end }: Span): boolean {
-  const { lineStarts, isRead } = analyzeLines(template)
+export const isAtReadField = (template: ChartFile, span: Span): boolean =>
+  listFieldsAt(template, span).some(field => field === undefined || !NEVER_READ.has(field))
+
+/** The field of each line of a span. undefined for a line that is in none yet. */
+export function listFieldsAt(template: ChartFile, { start, end }: Span): (string | undefined)[] {
+  const { lineStarts, fields } = analyzeLines(template)
   const text = template.text().slice(start, end)
   const [first, last] = [start + text.length - text.trimStart().length, start + text.trimEnd().length - 1]
-  return isRead.slice(lineAt(lineStarts, first), lineAt(lineStarts, last) + 1).includes(true)
+  return fields.slice(lineAt(lineStarts, first), lineAt(lineStarts, last) + 1)
 }
 
 const analyzeLines = memoizeByObject((template: ChartFile) => {
   const text = template.text()
   const lineStarts = lineStartsOf(text)
   const lines = lineStarts.map((start, i) => text.slice(start, lineStarts[i + 1]))
-  return { lineStarts, isRead: markReadLines(lines) }
+  return { lineStarts, fields: findFields(lines) }
 })
 
 /** A condition counts for the next line that prints something. */
-function markReadLines(lines: readonly string[]): boolean[] {
-  const isRead: boolean[] = []
+function findFields(lines: readonly string[]): (string | undefined)[] {
+  const fields: (string | undefined)[] = []
   /** The keys around the current line. `field` is the outermost one that is not only on the way to the pod. */
   const open: { depth: number; field: string | undefined }[] = []
   for (const [number, line] of lines.entries()) {
@@ -68,9 +72,9 @@ function markReadLines(lines: readonly string[]): boolean[] {
     const around = key === undefined ? open.findLast(outer => outer.depth < depth) : closeUpTo(open, depth)
     const field = around?.field ?? (key === undefined || KEYS_ABOVE_POD_FIELDS.test(key) ? undefined : key)
     if (key !== undefined) open.push({ depth, field })
-    while (isRead.length <= number) isRead.push(field === undefined || !NEVER_READ.has(field))
+    while (fields.length <= number) fields.push(field)
   }
-  return isRead
+  return fields
 }
 
 /** Returns the key that stays open. */

@@ -1,0 +1,213 @@
+/**
+ * Finds the changes whose effect depends on the cluster or on chance, by following such reads through a rendering.
+ * Like `helm template`, a rendering only shows one of their results.
+ */
+
+import type { Task } from '../base/task.ts'
+import { createRenderBudget, RenderError } from './failure.ts'
+import type { LoadedChart } from './load.ts'
+import { collectDefinitions, planRendering, runTemplate } from './plan.ts'
+import { attemptWithinRepository, type RepositoryBudget } from './repository-budget.ts'
+import type { Tracer } from './template/execute.ts'
+import type { Pipeline, Statement } from './template/parse.ts'
+import type { Release } from './types.ts'
+import { type Dict, isDict, type Value } from './value.ts'
+
+export interface Changes {
+  /** The statements on changed lines. */
+  edited: ReadonlySet<Statement>
+  /** Those that may read a changed value or file. */
+  reading: ReadonlySet<Statement>
+  /** Whether a statement is written in a template, and is not part of a text that `tpl` runs. */
+  isWritten(statement: Statement): boolean
+}
+
+/** What a result depends on. */
+interface Dependence {
+  readsCluster?: boolean
+  /** The cluster is read by a text that `tpl` runs. */
+  readsInTpl?: boolean
+  isChanged?: boolean
+  /** A change and a read of the cluster have met in one statement. */
+  isUndecided?: boolean
+}
+
+const join = (a: Dependence = {}, b: Dependence = {}): Dependence => ({
+  readsCluster: a.readsCluster || b.readsCluster,
+  readsInTpl: a.readsInTpl || b.readsInTpl,
+  isChanged: a.isChanged || b.isChanged,
+  isUndecided: a.isUndecided || b.isUndecided,
+})
+
+const READS_CLUSTER: Dependence = { readsCluster: true }
+
+const UNPREDICTABLE_FUNCTION =
+  /^(?:lookup|getHostByName|now|ago|shuffle|uuidv4|htpasswd|bcrypt|encryptAES|rand.*|gen.*)$/
+
+/** They hand a map on, or only look up keys that are reported on their own. */
+const PASSING_FUNCTION = /^(?:include|tpl|dict|list|set|unset|index|get|dig)$/
+
+const WRITING_FUNCTION = /^(?:set|unset|merge\w*|mustMerge\w*)$/
+
+/** The fields of .Release and .Capabilities. They are recognized by their names, which copies of these objects keep. */
+const FIELDS_OF_CLUSTER = [
+  ['IsUpgrade', 'IsInstall', 'Revision'],
+  ['APIVersions', 'KubeVersion', 'HelmVersion'],
+]
+
+/** Stands for all keys of a map. */
+const ANY_KEY = Symbol('any key')
+
+/** A statement that is running. */
+interface Activation {
+  statement: Statement
+  /** Of its own operands. */
+  direct: Dependence
+  /** Of the templates that it has run. */
+  included: Dependence
+  /** Of the conditions and calls around it. */
+  context: Dependence
+  /** Its condition is evaluated, so further statements are those of a branch. */
+  isInBranch: boolean
+}
+
+/**
+ * Returns the statements that ran with a result that depends on both a change and the cluster, directly or through
+ * variables, maps and included templates. undefined if the budget is too small to tell.
+ */
+export function* findUndecidedStatements(
+  chart: LoadedChart,
+  release: Release,
+  changes: Changes,
+  repository: RepositoryBudget,
+): Task<ReadonlySet<Statement> | undefined> {
+  const budget = createRenderBudget()
+  const follower = new ReadFollower(changes)
+  const prepared = attemptWithinRepository(repository, budget, () => {
+    const plan = planRendering(chart, release)
+    return { templates: plan.templates, definitions: collectDefinitions(plan) }
+  })
+  // A chart or template that fails is a gap of its rendering.
+  if (prepared instanceof RenderError) return follower.undecided
+  for (const template of prepared.templates) {
+    if (budget.steps < 0) break
+    attemptWithinRepository(repository, budget, () =>
+      runTemplate(template, prepared.definitions, (dict, key) => follower.onRead(dict, key), follower),
+    )
+    follower.running.length = 0
+    yield
+  }
+  return budget.steps < 0 ? undefined : follower.undecided
+}
+
+class ReadFollower implements Tracer {
+  readonly undecided = new Set<Statement>()
+  readonly running: Activation[] = []
+  private readonly ofVariables = new WeakMap<object, Dependence[]>()
+  private readonly ofEntries = new WeakMap<Dict, Map<string | symbol, Dependence>>()
+  private readonly changes: Changes
+
+  constructor(changes: Changes) {
+    this.changes = changes
+  }
+
+  private get current(): Activation {
+    return this.running.at(-1) as Activation
+  }
+
+  private add(dependence: Dependence | undefined): void {
+    if (dependence) this.current.direct = join(this.current.direct, dependence)
+  }
+
+  /** What the result of the current statement depends on so far. */
+  private summarize(): Dependence {
+    const { statement, direct, included } = this.current
+    const { edited, reading, isWritten } = this.changes
+    const combined = join(direct, included)
+    const isChanged = direct.isChanged || edited.has(statement) || reading.has(statement)
+    // An include that gets a changed value, such as an image, can print a whole workload. Its statements count on their own.
+    const isOnlyPassed = isInclude(statement) && !edited.has(statement)
+    const meetsRead = isOnlyPassed ? direct.readsCluster || combined.readsInTpl : combined.readsCluster
+    return {
+      readsCluster: combined.readsCluster,
+      readsInTpl: combined.readsInTpl || (combined.readsCluster && !isWritten(statement)),
+      isChanged,
+      isUndecided: combined.isUndecided || (isChanged && meetsRead),
+    }
+  }
+
+  onStatement(statement: Statement): void {
+    const outer = this.running.at(-1)
+    const context = join(outer?.context, outer?.isInBranch ? join(outer.direct, outer.included) : outer?.direct)
+    this.running.push({ statement, direct: {}, included: {}, context, isInBranch: false })
+  }
+
+  onBranch(): void {
+    const dependence = this.summarize()
+    this.current.direct = dependence
+    this.current.isInBranch = true
+  }
+
+  onStatementEnd(statement: Statement): void {
+    const dependence = this.summarize()
+    this.running.pop()
+    // An assignment has no effect until its variable is used.
+    if (statement.type === 'action' && statement.pipeline.slots.length > 0) return
+    if (dependence.isUndecided) this.undecided.add(statement)
+    const caller = this.running.findLast(({ isInBranch }) => !isInBranch)
+    if (caller) caller.included = join(caller.included, { ...dependence, isChanged: false })
+  }
+
+  onDot(): void {
+    const source = this.running.slice(0, -1).findLast(({ statement }) => statement.type !== 'if')
+    if (source?.direct.readsCluster && this.changes.edited.has(this.current.statement)) this.add(READS_CLUSTER)
+  }
+
+  onVariable(scope: object, slot: number): void {
+    this.add(this.ofVariables.get(scope)?.[slot])
+  }
+
+  onAssignment(scope: object, { slots, isAssignment }: Pipeline): void {
+    const variables = this.ofVariables.get(scope) ?? []
+    this.ofVariables.set(scope, variables)
+    const dependence = isAssignment ? this.summarizeWrite() : this.summarize()
+    for (const slot of slots) variables[slot] = isAssignment ? join(variables[slot], dependence) : dependence
+  }
+
+  /** Whether a variable or a map is overwritten also depends on the conditions around the statement. */
+  private summarizeWrite(): Dependence {
+    const { readsCluster, isUndecided } = this.current.context
+    return join(this.summarize(), { readsCluster, isUndecided })
+  }
+
+  onRead(dict: Dict, key: string): void {
+    if (listFieldsOfCluster(dict).includes(key)) this.add(READS_CLUSTER)
+    this.add(this.ofEntries.get(dict)?.get(key))
+    this.add(this.ofEntries.get(dict)?.get(ANY_KEY))
+  }
+
+  onCall(name: string, args: readonly Value[]): void {
+    if (UNPREDICTABLE_FUNCTION.test(name)) this.add(READS_CLUSTER)
+    for (const dict of PASSING_FUNCTION.test(name) ? [] : args.filter(isDict)) {
+      if (listFieldsOfCluster(dict).length > 0) this.add(READS_CLUSTER)
+      for (const dependence of this.ofEntries.get(dict)?.values() ?? []) this.add(dependence)
+    }
+    const [target, key] = args
+    if (WRITING_FUNCTION.test(name) && isDict(target)) this.write(target, typeof key === 'string' ? key : ANY_KEY)
+  }
+
+  private write(dict: Dict, key: string | symbol): void {
+    const dependence = this.summarizeWrite()
+    if (!dependence.readsCluster) return
+    const entries = this.ofEntries.get(dict) ?? new Map<string | symbol, Dependence>()
+    this.ofEntries.set(dict, entries.set(key, join(entries.get(key), dependence)))
+  }
+}
+
+const listFieldsOfCluster = (dict: Dict): readonly string[] =>
+  FIELDS_OF_CLUSTER.find(fields => fields.every(field => dict.has(field))) ?? []
+
+function isInclude(statement: Statement): boolean {
+  const head = statement.type === 'action' ? statement.pipeline.commands[0]?.head : undefined
+  return statement.type === 'template' || (head?.type === 'function' && head.name === 'include')
+}
