@@ -7,6 +7,12 @@ import { argo, type Files, flux, gitRepository, helmRelease, join, object, texts
 const RBAC = 'rbac.authorization.k8s.io/v1'
 const role = (resource: string) =>
   object(RBAC, 'ClusterRole', 'web', `rules: [{apiGroups: [""], resources: [${resource}], verbs: [get]}]`)
+const BINDING = object(
+  RBAC,
+  'ClusterRoleBinding',
+  'web',
+  'roleRef: {kind: ClusterRole, name: web}\nsubjects: [{kind: User, name: a}]',
+)
 const WEB = object('v1', 'Pod', 'web', 'spec: {containers: [{name: a, image: a}]}', 'namespace: shop')
 const CHART = 'apiVersion: v2\nname: util\nversion: 1.0.0\n'
 
@@ -132,19 +138,26 @@ test.for(Object.entries(QUIET))('%s is compared', ([, [before, changed, findDown
 })
 
 test('What a chart gains with each of its values files is listed once', () => {
-  const binding = object(
-    RBAC,
-    'ClusterRoleBinding',
-    'web',
-    'roleRef: {kind: ClusterRole, name: web}\nsubjects: [{kind: User, name: a}]',
-  )
   const chart = (resource: string) =>
     textsOf({
       'Chart.yaml': CHART,
       'values.yaml': 'stage: dev',
       'values-prod.yaml': 'stage: prod',
-      'templates/rbac.yaml': join(role(resource), binding),
+      'templates/rbac.yaml': join(role(resource), BINDING),
     })
   const { permissions } = openWorkspace(chart('pods, nodes')).diff(chart('pods'))
   assert.equal(permissions.length, 1)
+})
+
+test('A renamed chart folder changes nothing, also with its values files and switches', () => {
+  const template = `{{ if .Values.on }}\n${role('pods{{ if .Capabilities.APIVersions.Has "a/v1" }}, nodes{{ end }}')}---\n${BINDING}{{ end }}`
+  const chartIn = (folder: string) =>
+    textsOf({
+      [`${folder}/Chart.yaml`]: CHART,
+      [`${folder}/values.yaml`]: '"on": false',
+      [`${folder}/values-prod.yaml`]: '"on": true',
+      [`${folder}/templates/rbac.yaml`]: template,
+    })
+  const { permissions, notCompared } = openWorkspace(chartIn('new')).diff(chartIn('old'))
+  assert.deepEqual([permissions, notCompared], [[], []])
 })

@@ -18,6 +18,7 @@ import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { isReadByAnswers } from './account.ts'
 import { type ClusterPair, isFileUnchanged } from './cluster-pairs.ts'
+import { findPathInOtherVersion } from './moved-charts.ts'
 
 /** A cluster in both versions, with something switched on. */
 export interface SwitchedPair extends ClusterPair {
@@ -45,7 +46,9 @@ export interface HiddenChanges {
 export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterPair): Task<HiddenChanges> {
   const ofCharts = yield* mapTask(pair.after.filter(isChart), after =>
     findChangesBehindValues(snapshots, {
-      before: pair.before.filter(isChart).find(({ path }) => path === after.path),
+      before: pair.before
+        .filter(isChart)
+        .find(({ path }) => path === findPathInOtherVersion(after.path, 'after', snapshots)),
       after,
     }),
   )
@@ -67,7 +70,8 @@ function* findChangesBehindValues(
   const coverages = yield* mapTask(['after', 'before'] as const, function* (version): Task<Coverage> {
     const { fileAt } = snapshots[otherVersion(version)].project()
     const chart = charts[version]
-    return chart ? yield* chart.coverChanges(path => fileAt(path)?.text()) : { renderings: [], unreached: [] }
+    const counterpartOf = (path: string) => fileAt(findPathInOtherVersion(path, version, snapshots))?.text()
+    return chart ? yield* chart.coverChanges(counterpartOf) : { renderings: [], unreached: [] }
   })
   const deployment = nameOf(charts.after.path)
   const toChangedLine = ({ file, statement }: PlacedStatement): ChangedLine => ({

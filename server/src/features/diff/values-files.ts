@@ -19,6 +19,7 @@ import type { SourceFile } from '../../workspace/source-file.ts'
 import { findChangedFiles } from './changed-files.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 import { isFileUnchanged } from './cluster-pairs.ts'
+import { findPathInOtherVersion } from './moved-charts.ts'
 
 /** Each such file that has changed and that no deployment reads, as its chart with this file. */
 export function* pairValuesFiles(
@@ -79,8 +80,9 @@ function* pairUse(
 ): Task<ClusterPair> {
   const deploy = function* (version: Version) {
     const project = snapshots[version].project()
-    const values = project.has(file.path) ? [file.uri] : []
-    const chart = findInstallableChart({ name: file.path, helm: folder, values }, true, project, createReuse())
+    const place = (path: string) => (version === 'after' ? path : findPathInOtherVersion(path, 'after', snapshots))
+    const values = [project.fileAt(place(file.path))?.uri ?? []].flat()
+    const chart = findInstallableChart({ name: file.path, helm: place(folder), values }, true, project, createReuse())
     return chart ? [yield* chart.deploy(toReleaseChoice(options))] : []
   }
   return { before: yield* deploy('before'), after: yield* deploy('after') }

@@ -1,0 +1,18 @@
+/** A chart whose folder was renamed is still the same chart, and its files are compared with their earlier versions. */
+
+import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
+import { isInsideFolder } from '../../workspace/gitops/repository.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+
+/** The path that a file or folder of one version has in the other. */
+export function findPathInOtherVersion(path: string, version: Version, snapshots: Versions<Snapshot>): string {
+  const charts = mapVersions(side => snapshots[side].project().charts)
+  const listMoved = (side: Version) =>
+    [...charts[side].folders].filter(folder => !charts[otherVersion(side)].folders.has(folder))
+  const folder = listMoved(version).find(moved => moved !== '' && isInsideFolder(path, moved))
+  if (folder === undefined) return path
+  const name = charts[version].at(folder)?.name
+  const counterpart = otherVersion(version)
+  const otherFolder = listMoved(counterpart).find(moved => moved !== '' && charts[counterpart].at(moved)?.name === name)
+  return otherFolder === undefined ? path : otherFolder + path.slice(folder.length)
+}
