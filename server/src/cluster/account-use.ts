@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
-import { createReader } from '../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../objects/struct-reader.ts'
 import type { Path } from '../yaml/path.ts'
 import { canBecomeText } from '../yaml/placeholder.ts'
 import { readPodTexts } from './read-containers.ts'
@@ -17,6 +17,8 @@ export interface AccountUse {
   account: string
   /** Where the account is named, or would be. */
   path: Path
+  /** false if the pods get no token of the account. */
+  hasToken: boolean
   listImages(): string[]
 }
 
@@ -38,7 +40,7 @@ export function readTokenSecret(object: KubernetesObject): AccountUse | undefine
   if (!account) return undefined
   const path = [...metadata.path, 'annotations', ACCOUNT_ANNOTATION]
   const namespace = metadata.namespace || 'default'
-  return { type: 'Secret', object, name: metadata.name, namespace, account, path, listImages: () => [] }
+  return { type: 'Secret', object, name: metadata.name, namespace, account, path, hasToken: true, listImages: () => [] }
 }
 
 function readWorkloadAccount(workload: Workload): AccountUse {
@@ -47,7 +49,15 @@ function readWorkloadAccount(workload: Workload): AccountUse {
   const account = spec.text('serviceAccountName') || spec.text('serviceAccount') || 'default'
   const path = [...spec.path, 'serviceAccountName']
   const listImages = () => readPodTexts(workload).containers.map(({ image }) => image)
-  return { type: 'Workload', object, name, namespace, account, path, listImages }
+  return { type: 'Workload', object, name, namespace, account, path, hasToken: mountsToken(spec), listImages }
+}
+
+function mountsToken(podSpec: StructReader): boolean {
+  if (podSpec.bool('automountServiceAccountToken') !== false) return true
+  return podSpec
+    .items('volumes')
+    .flatMap(({ node, path }) => createReader(node, path).struct('projected')?.items('sources') ?? [])
+    .some(({ node, path }) => createReader(node, path).struct('serviceAccountToken') !== undefined)
 }
 
 /** All uses of accounts in a cluster, also by a copy of a workload that a later one replaces. */

@@ -47,10 +47,12 @@ export function findChangedAddresses(
 
 /** Another tag or commit of a known address is compared if it was downloaded. */
 function isUnseen({ address, revision, remote }: SourceAddress, known: readonly SourceAddress[], snapshot: Snapshot) {
-  const withAddress = known.filter(source => source.address === address)
+  const withAddress = known.filter(source => withoutGitSuffix(source.address) === withoutGitSuffix(address))
   if (withAddress.some(source => source.revision === revision)) return false
   return withAddress.length === 0 || snapshot.project().downloads.folderOf(remote) === undefined
 }
+
+const withoutGitSuffix = (address: string): string => address.replace(/(\.git)?\/?$/, '')
 
 /** For each gap with inputs, a text with all that it says about its source. */
 const serializeGapSources = (deployments: readonly Deployment[]): string[] =>

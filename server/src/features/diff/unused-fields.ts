@@ -47,7 +47,8 @@ const OF_KUSTOMIZATION: KnownFields = [
   ),
 ]
 
-const TIMING = 'interval retryInterval timeout suspend dependsOn'
+/** They only say when something is applied. `suspend` is not among them, because it says whether. */
+const TIMING = 'interval retryInterval timeout dependsOn'
 
 const OF_ARGO_SOURCE = [
   'repoURL targetRevision path chart ref name plugin directory',
@@ -76,10 +77,7 @@ const OF_DEPLOYERS: Readonly<Record<string, KnownFields>> = {
     ...`${TIMING} chartRef releaseName targetNamespace storageNamespace values valuesFrom kubeConfig`.split(' '),
     ...'install upgrade rollback uninstall test driftDetection maxHistory persistentClient'.split(' '),
     ...below('chart', 'metadata'),
-    ...below(
-      'chart.spec',
-      'chart version sourceRef interval reconcileStrategy valuesFiles ignoreMissingValuesFiles verify',
-    ),
+    ...below('chart.spec', 'chart version sourceRef interval reconcileStrategy valuesFiles ignoreMissingValuesFiles'),
     ...below('postRenderers.kustomize', 'patches images'),
   ],
   Application: OF_APPLICATION,
@@ -90,11 +88,12 @@ const OF_DEPLOYERS: Readonly<Record<string, KnownFields>> = {
     'template.metadata',
     ...OF_APPLICATION.map(field => `template.spec.${field}`),
   ],
-  source: `${OF_FLUX_SOURCE} verify layerSelector`.split(' '),
+  source: `${OF_FLUX_SOURCE} layerSelector`.split(' '),
+  FluxInstance: 'sync wait migrateResources storage distribution.version'.split(' '),
 }
 
-/** A new application needs these to work at all, and they give it no object. A change can give it another's rights. */
-const IDENTITY_FIELDS = ['project', 'template.spec.project', 'serviceAccountName']
+/** These only limit what a new object applies. In one that exists, a change can lift the limit. */
+const LIMITING_FIELDS = 'project template.spec.project serviceAccountName suspend verify chart.spec.verify'.split(' ')
 
 /** The objects of Flux and Argo CD in one cluster in which such a field has changed. */
 export function findUnusedDeployerFields(
@@ -106,7 +105,7 @@ export function findUnusedDeployerFields(
     if (!known || !changes.isChanged('after', object)) return []
     const counterpart = changes.counterpart('after', object)
     const specs = { before: counterpart && specOf(counterpart), after: specOf(object) }
-    const fields = findChangedUnknownFields(specs, counterpart ? known : [...known, ...IDENTITY_FIELDS])
+    const fields = findChangedUnknownFields(specs, counterpart ? known : [...known, ...LIMITING_FIELDS])
     return fields.length > 0 ? { object, reason: describeFields(fields, formatKindAndName(object)) } : []
   })
 }

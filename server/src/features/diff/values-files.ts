@@ -30,7 +30,19 @@ export function* pairValuesFiles(
   const { charts } = yield* snapshots.after.deployments()
   const isUnread = createUnreadTest(pairs, charts)
   const files = findChangedFiles(snapshots, 'after').filter(isUnread)
-  return yield* mapTask(listUses(files, charts, snapshots.after), use => pairUse(use, snapshots, options))
+  const uses = distinctUses([
+    ...listUses(files, charts, snapshots.after),
+    ...(yield* listEarlierUses(files, snapshots)),
+  ])
+  return yield* mapTask(uses, use => pairUse(use, snapshots, options))
+}
+
+/** The uses that the changed files had in the baseline. A file that loses its last key brings the defaults back. */
+function* listEarlierUses(files: readonly SourceFile[], { before, after }: Versions<Snapshot>): Task<ValuesUse[]> {
+  const earlierFiles = files.flatMap(({ uri }) => before.files.get(uri) ?? [])
+  if (earlierFiles.length === 0) return []
+  const { charts } = yield* before.deployments()
+  return listUses(earlierFiles, charts, before).filter(({ folder }) => after.project().charts.folders.has(folder))
 }
 
 /** Each changed chart with each such file that has not changed. */
@@ -68,10 +80,10 @@ interface ValuesUse {
 }
 
 const listUses = (files: readonly SourceFile[], charts: readonly InstallableChart[], snapshot: Snapshot): ValuesUse[] =>
-  distinctBy(
-    files.flatMap(file => chartsReading(file, charts, snapshot).map(({ folder }) => ({ file, folder }))),
-    ({ file, folder }) => `${file.path} ${folder}`,
-  )
+  distinctUses(files.flatMap(file => chartsReading(file, charts, snapshot).map(({ folder }) => ({ file, folder }))))
+
+const distinctUses = (uses: readonly ValuesUse[]): ValuesUse[] =>
+  distinctBy(uses, ({ file, folder }) => `${file.path} ${folder}`)
 
 function* pairUse(
   { file, folder }: ValuesUse,

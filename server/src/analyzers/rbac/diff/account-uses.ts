@@ -35,7 +35,10 @@ export const holderOfAccount = ({ namespace, account }: Pick<AccountUse, 'namesp
 
 const identityOf = ({ object, namespace, name }: AccountUse): string => `${object.kind} ${namespace}/${name}`
 
-/** Pairs the workloads and token Secrets of both versions. A workload that replaces one with its account is not new. */
+/**
+ * Pairs the workloads and token Secrets of both versions. A workload that replaces one with its account and images
+ * is not new. One that gets a token for the first time is.
+ */
 export function findAccountChanges(
   compared: Compared,
   indexes: Versions<RbacIndex>,
@@ -45,7 +48,9 @@ export function findAccountChanges(
   const changed = mapVersions(version => withoutCounterparts(uses[version], uses[otherVersion(version)], keyOfUse))
   const renamedHolders = findRenamedHolders(uses, changed, indexes, holdings)
   const currentHolderOf = (use: AccountUse) => renamedHolders.get(holderOfAccount(use)) ?? holderOfAccount(use)
-  const earlierUses = new Map(changed.before.filter(({ name }) => name !== '').map(use => [identityOf(use), use]))
+  const earlierUses = new Map(
+    changed.before.filter(({ name, hasToken }) => name !== '' && hasToken).map(use => [identityOf(use), use]),
+  )
   const earlierWorkload = (use: AccountUse) => (use.type === 'Workload' ? earlierUses.get(identityOf(use)) : undefined)
   const switched = changed.after.filter(use => {
     const earlier = earlierWorkload(use)
@@ -57,7 +62,11 @@ export function findAccountChanges(
     use => !kept.has(use) && (use.type === 'Workload' || renamedHolders.has(holderOfAccount(use))),
   )
   const added = changed.after.filter(use => !earlierWorkload(use))
-  const further = withoutCounterparts(added, replaceable, use => `${use.type} ${currentHolderOf(use)}`)
+  const further = withoutCounterparts(
+    added,
+    replaceable,
+    use => `${use.type} ${currentHolderOf(use)} ${use.hasToken} ${serializeImages(use)}`,
+  )
   const newUses = [...switched, ...further].map(
     (use): NewAccountUse => ({
       use,
@@ -68,7 +77,7 @@ export function findAccountChanges(
   return { newUses, renamedHolders }
 }
 
-const keyOfUse = (use: AccountUse): string => `${identityOf(use)} ${use.account}`
+const keyOfUse = (use: AccountUse): string => `${identityOf(use)} ${use.account} ${use.hasToken}`
 
 /** Objects whose name the server generates or a template fills in are all different. */
 const distinctUses = (uses: readonly AccountUse[]): AccountUse[] =>

@@ -1,0 +1,12 @@
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: apps
+  namespace: flux-system
+spec:
+  interval: "10m"
+  path: "./deploy/apps"
+  prune: true
+  sourceRef:
+    kind: GitRepository
+    name: flux-system

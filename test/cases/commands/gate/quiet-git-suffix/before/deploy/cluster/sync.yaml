@@ -1,0 +1,23 @@
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata:
+  name: flux-system
+  namespace: flux-system
+spec:
+  interval: "1m"
+  url: "https://github.com/acme/infra"
+  ref:
+    branch: main
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: flux-system
+  namespace: flux-system
+spec:
+  interval: "10m"
+  path: "./deploy/cluster"
+  prune: true
+  sourceRef:
+    kind: GitRepository
+    name: flux-system
