@@ -14,7 +14,9 @@ cpSync(`${root}/docs`, pages, { recursive: true })
 cpSync(`${root}/SECURITY.md`, `${pages}/security.md`)
 cpSync(`${root}/docs/whichrule.schema.json`, `${pages}/public/whichrule.schema.json`)
 for (const name of readdirSync(pages).filter(name => name.endsWith('.md'))) {
-  const text = readFileSync(`${pages}/${name}`, 'utf8').replaceAll('](../SECURITY.md', '](security.md')
+  const text = readFileSync(`${pages}/${name}`, 'utf8')
+    .replaceAll('](../SECURITY.md', '](security.md')
+    .replaceAll('](docs/', '](')
   // Other files of the repository are not on the site, so only the text of links to them remains.
   writeFileSync(`${pages}/${name}`, text.replace(/\[([^\]]*)\]\(\.\.\/[^)]*\)/g, '$1'))
 }

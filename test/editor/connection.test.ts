@@ -90,7 +90,7 @@ async function readTree(code: VsCode): Promise<void> {
 /** The answer is drawn into every text that it speaks of. */
 async function followIntoAnotherFile(code: VsCode): Promise<void> {
   await eventually(async () => {
-    await code.clickTree(view, 'rule 2', 'TCP 5433')
+    await code.clickTree(view, /^rule 2/, 'TCP 5433')
     assert.ok((await code.status()).some(text => text.startsWith('Ln 28, ')))
   })
   await eventually(async () =>

@@ -26,7 +26,7 @@ export const views = (page: Page) => {
   const pane = (name: string): Locator =>
     page.locator('.pane').filter({ has: page.locator('.pane-header .title', { hasText: name }) })
 
-  const treeRow = (view: string, label: string, description = ''): Locator =>
+  const treeRow = (view: string, label: string | RegExp, description = ''): Locator =>
     pane(view)
       .locator('.monaco-list-row')
       .filter({ has: page.locator('.label-name', { hasText: label }) })
@@ -40,7 +40,7 @@ export const views = (page: Page) => {
   }
 
   /** Clicks a tree's row, which runs its command, if it has one; of several of this label the first so described. */
-  const clickTree = async (view: string, label: string, description?: string): Promise<void> =>
+  const clickTree = async (view: string, label: string | RegExp, description?: string): Promise<void> =>
     await treeRow(view, label, description).click()
 
   /** Opens or closes a tree's row. */
