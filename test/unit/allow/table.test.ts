@@ -94,7 +94,8 @@ function judgeMeaning(row: Row, edit: AllowEdit, isFirst: boolean, deployments: 
 
 /** Buckets and mounts are not among the facts. */
 function isMet(need: Need, { request = '' }: Row, { facts, workspace }: ReturnType<typeof meaningOf>): boolean {
-  if (!need.bucket && !need.driver) return isAmong(factOf(need), facts)
+  const inAllNamespaces = { ...need, namespace: '' }
+  if (!need.bucket && !need.driver) return [need, inAllNamespaces].some(scope => isAmong(factOf(scope), facts))
   const results = [...workspace.explain(request)].map(({ outcome }) =>
     'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed,
   )
