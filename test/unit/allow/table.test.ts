@@ -79,7 +79,11 @@ function judgeMeaning(row: Row, edit: AllowEdit, isFirst: boolean, deployments: 
       [...before.facts].filter(one => !isAmong(one, after.facts)),
       [],
     )
-    if (i === 0) for (const need of needs) assert.ok(isMet(need, row, after), factOf(need))
+    // The first edit has the scope of the request. A further one may grant in all namespaces, if its title says so.
+    const isWider = !isFirst && edit.title.includes('for all namespaces')
+    const isGranted = (need: Need) =>
+      isMet(need, row, after) || (isWider && isMet({ ...need, namespace: '' }, row, after))
+    if (i === 0) for (const need of needs) assert.ok(isGranted(need), factOf(need))
     return [...after.facts].filter(one => !isAmong(one, before.facts) && !(i === 0 && asked.includes(one)))
   })
   assert.deepEqual(new Set(factsIn(edit.alsoOpens).filter(one => !asked.includes(one))), new Set(opened))
@@ -94,8 +98,7 @@ function judgeMeaning(row: Row, edit: AllowEdit, isFirst: boolean, deployments: 
 
 /** Buckets and mounts are not among the facts. */
 function isMet(need: Need, { request = '' }: Row, { facts, workspace }: ReturnType<typeof meaningOf>): boolean {
-  const inAllNamespaces = { ...need, namespace: '' }
-  if (!need.bucket && !need.driver) return [need, inAllNamespaces].some(scope => isAmong(factOf(scope), facts))
+  if (!need.bucket && !need.driver) return isAmong(factOf(need), facts)
   const results = [...workspace.explain(request)].map(({ outcome }) =>
     'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed,
   )
