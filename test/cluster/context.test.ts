@@ -185,7 +185,7 @@ test('The texts for such a user are about the cluster, and only name what cannot
     ask('mount shop/x volume data'),
     run('permissions', '--context', 'dana', '--as', 'erin').stdout,
   ]
-  assert.doesNotMatch(texts.join(), /\bfiles?\b|Deployment:/)
+  assert.doesNotMatch(texts.join(), /\bfiles?\b|^In (?!every cluster)/m)
 })
 
 test('A kubectl command has the namespace of the context, unless it or the command line names another', () => {

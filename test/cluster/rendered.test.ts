@@ -55,11 +55,11 @@ test('Places are lines of the output, and answers name the deployment and what H
   const staging = ['--external', '--kustomize', 'overlays/staging']
   const { stdout: permissions } = run('bookshop', ['permissions', ...staging, '--as', 'staging-catalog'])
   assert.match(permissions, /rule 1 {2}<kubectl kustomize overlays\/staging>:\d+$/m)
-  assert.match(permissions, /^Deployment: overlays\/staging$/m)
+  assert.match(permissions, /^In overlays\/staging$/m)
   const request = 'default/ticketing-worker -> default/ticketing-cache 6379'
   const { stdout: answer } = run('ticketing', ['explain', request, '--external', '--helm', 'chart'])
   assert.match(answer, /Denied.*<helm template chart>/s)
-  assert.match(answer, /Deployment: chart\n.*chart ticketing with values\.yaml, release ticketing, namespace default/)
+  assert.match(answer, /In chart\n.*chart ticketing with values\.yaml, release ticketing, namespace default/)
 })
 
 test('served prints the same objects with and without --external', () => {

@@ -5,7 +5,7 @@ import type { Explanation, TraceStep, VerdictWord } from './explanation.ts'
 import type { Holder } from './permissions.ts'
 import type { Range } from './text.ts'
 
-/** "Deployment: charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
+/** "In charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
 export const formatDeploymentLines = ({
   deployments,
   context,
@@ -14,11 +14,7 @@ export const formatDeploymentLines = ({
   needsDownload,
 }: AboutDeployments): string[] => [
   ...(deployments.length > 0
-    ? [
-        context === undefined
-          ? `Deployment${deployments.length > 1 ? 's' : ''}: ${deployments.join(', ')}`
-          : `Read from the cluster of context ${context}`,
-      ]
+    ? [context === undefined ? `In ${deployments.join(', ')}` : `Read from the cluster of context ${context}`]
     : []),
   ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join('; ')}`] : []),
   ...notes,

@@ -36,19 +36,19 @@ function textsFor(deployments: string[]): string[] {
 
 test('texts have one dimmed line that names the deployments, if there are any', () => {
   const [answer = '', ...lists] = textsFor(['dev', 'prod'])
-  const line = dim('Deployments: dev, prod')
+  const line = dim('In dev, prod')
   assert.equal(answer.split('\n')[2], line)
   for (const text of lists) assert(text.endsWith(`${line}\n`), text)
-  for (const text of textsFor([])) assert.doesNotMatch(text, /Deployment/)
+  for (const text of textsFor([])) assert.doesNotMatch(text, /\[2mIn /)
 })
 
 test('pages and the tree name the deployment', () => {
   const deployments = ['<prod>']
-  const note = /<li>Deployment: &lt;prod&gt;<\/li>/
+  const note = /<li>In &lt;prod&gt;<\/li>/
   assert.match(renderPermissionsPage('', { ...permissions(files, request), deployments }, 'n'), note)
   assert.match(renderHoldersPage('', { ...whoMay(files, request), deployments }, 'n'), note)
   const explanations = explain(files, request).map(one => ({ ...one, deployments, engine: 'RBAC' }))
   const result = { deciding: 0, request: [], answers: [{ title: '', explanations }] }
   const rows = buildExplainTreeRows(toExplainedState({ request: '', uri: 'all.yaml' }, result))
-  assert.equal(rows.find(({ label }) => label === '')?.description, 'Deployment: <prod>')
+  assert.equal(rows.find(({ label }) => label === '')?.description, 'In <prod>')
 })

@@ -50,5 +50,5 @@ test('a page has the button in place of the advice, but only where the editor ca
   assert.doesNotMatch(answerNotesHtml([DOWNLOAD_ADVICE], true), advice)
   assert.doesNotMatch(answerNotesHtml([DOWNLOAD_ADVICE], false), button)
   assert.match(answerNotesHtml([DOWNLOAD_ADVICE], false), advice)
-  assert.doesNotMatch(answerNotesHtml(['Deployment: shop'], true), button)
+  assert.doesNotMatch(answerNotesHtml(['In shop'], true), button)
 })
