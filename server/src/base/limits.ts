@@ -117,6 +117,8 @@ export const DISPLAY_LIMITS = {
   reason: 100,
   /** The names in a sentence. */
   names: 4,
+  /** The lines below "Other edits", including the one that counts the rest. */
+  otherEdits: 3,
   /** The items of a list in a hover or a line of output. */
   items: 12,
   /** The pairs of different workloads in a list of connections whose denials name their policies. */

@@ -1,6 +1,8 @@
 /** An edit in words, as comments of YAML or of a patch. */
 import type { AllowEdit } from '../api/allow.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { toPrintableLine } from '../base/printable.ts'
+import { cutList } from '../base/wording.ts'
 import { buildDiffBlocks } from './diff/plan.ts'
 
 export const formatCommentLine = (text: string): string => `# ${toPrintableLine(text)}\n`
@@ -17,6 +19,14 @@ export const formatEditTitleComment = ({ title }: AllowEdit): string =>
 
 export const formatSideEffectsComment = (edit: AllowEdit): string =>
   formatCommentSection('It also changes:', sideEffectsOf(edit))
+
+/** The titles of the next best edits, and how many more there are. */
+export function formatOtherEditsComment(edits: readonly Pick<AllowEdit, 'title'>[]): string {
+  const most = DISPLAY_LIMITS.otherEdits
+  const { shown, more } = cutList(edits, { most, kept: most - 1 })
+  const titles = shown.map(({ title }) => title)
+  return formatCommentSection('Other edits:', more ? [...titles, `${more} (--format json lists them)`] : titles)
+}
 
 export const formatObjectsToApply = ({ objects }: AllowEdit): string | undefined =>
   objects && formatCommentLine('Apply these objects, which have no place in the files:') + objects

@@ -9,6 +9,7 @@ import {
   formatCommentSection,
   formatEditTitleComment,
   formatObjectsToApply,
+  formatOtherEditsComment,
   formatSideEffectsComment,
 } from '../../output/edit-comments.ts'
 import { createPaint } from '../color.ts'
@@ -37,10 +38,7 @@ export function formatAllowance(
   return [
     ...(best ? [formatEditTitleComment(best) + patch, formatObjectsToApply(best), formatSideEffectsComment(best)] : []),
     [...advice, ...notes].map(formatCommentLine).join(''),
-    formatCommentSection(
-      'Other edits:',
-      others.map(({ title }) => title),
-    ),
+    formatOtherEditsComment(others),
     formatCommentSection(
       'No edit allows:',
       remaining.flatMap(({ request, reason }) => [request, `  ${reason}`]),
