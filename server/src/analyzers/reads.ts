@@ -38,6 +38,8 @@ export interface Subject {
   namespace?: string | undefined
   name?: string | undefined
   labels?: Readonly<Record<string, string>> | undefined
+  /** For a list of who has access: the request is in no namespace, rather than in any. */
+  isClusterWide?: boolean
 }
 
 export const toPodsSubject = (end: Exclude<End, { ip: string }>): Subject => ({

@@ -80,6 +80,20 @@ it('A List that is nested too deeply is a gap', () => {
   assert.match(dependsOn(atDepth(INPUT_LIMITS.listDepth + 1)) ?? '', /a List in list\.yaml \(nested too deeply\)/)
 })
 
+describe('A gap that can only have RoleBindings', () => {
+  const workspace = open({
+    ...CHART,
+    'charts/web/templates/binding.yaml': OTHER_BINDING,
+    'charts/web/templates/failing.yaml': 'kind: RoleBinding\n{{ fail "no host" }}',
+  })
+  const CASES = { 'list pods': true, 'list pods -A': false, 'list nodes': false, 'get /metrics': false }
+  for (const [request, canMatter] of Object.entries(CASES)) {
+    it(`${canMatter ? 'can' : 'cannot'} change who can ${request}`, () => {
+      assert.equal(/cannot be rendered/.test(workspace.whoMay(request).dependsOn.join()), canMatter)
+    })
+  }
+})
+
 describe('A replacement', () => {
   const VALUE = 'Not/For/Output'
   const withSource = (kind: string, field: string, generator = ''): Files => ({

@@ -26,8 +26,9 @@ export const rbacReads: Reads = {
 function canGrant({ scope, object }: Gap, { subjects, request }: GapQuestion): boolean {
   const askedNamespace =
     request && 'verb' in request ? request.namespace : subjects.find(subject => !isNamedSubject(subject))?.namespace
+  const isInAnyNamespace = request === undefined && !subjects.some(({ isClusterWide }) => isClusterWide)
   if (!canScopeHold(scope, { kinds: CLUSTER_SCOPED }))
-    return askedNamespace ? canScopeHold(scope, { namespaces: [askedNamespace] }) : request === undefined
+    return askedNamespace ? canScopeHold(scope, { namespaces: [askedNamespace] }) : isInAnyNamespace
   const named = subjects.filter(isNamedSubject)
   // Its accounts can be among all who have a permission.
   if (request === undefined && named.length === 0) return true

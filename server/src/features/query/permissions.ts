@@ -59,7 +59,8 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 
 /** Who can send a request, whatever its user is. */
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
-  const subjects = [{ type: 'namespace' as const, namespace: request.namespace?.replace(ANY_NAMESPACE, '') }]
+  const namespace = request.namespace?.replace(ANY_NAMESPACE, '')
+  const subjects: Subject[] = [{ type: 'namespace', namespace, isClusterWide: !request.namespace }]
   const { rows, ...rest } = yield* findWidestList(snapshot, settings, subjects, (rbac, ...given) => {
     const draft = rbac.questions.holders?.(...given, request)
     return draft && { ...draft, rows: draft.holders }
