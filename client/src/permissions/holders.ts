@@ -1,6 +1,8 @@
 import { formatDependsOnLines, formatHolderName, sourceInWords } from '../../../server/src/api/answer-notes.ts'
 import type { Holders } from '../../../server/src/api/permissions.ts'
 import type { RequestProblem } from '../../../server/src/api/request.ts'
+import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import { type ListLimit, listFirstTexts, shortenList, truncate } from '../../../server/src/base/wording.ts'
 import type { Limited } from '../../../server/src/lsp/protocol.ts'
 import { WHO_CAN } from '../../../server/src/lsp/who-can.ts'
 import type { ParsedInput } from '../explain/choices.ts'
@@ -8,14 +10,18 @@ import type { Server } from '../server.ts'
 
 export type HoldersTold = (Limited<Holders> & { title: string }) | { problem: RequestProblem } | null
 
+/** The page has the complete lists. */
+const PREVIEW_LIMIT: ListLimit = { most: 3, kept: 2 }
+
 /** Who has access, in one line for an input box. */
 export async function previewHolders(server: Server, uri: string, request: string): Promise<ParsedInput> {
   const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument: { uri }, request })
   if (!told || 'problem' in told) return told ?? null
   const names = [...new Set(told.holders.map(formatHolderName))]
-  const who = names.length > 0 ? names.join(', ') : `no one, according to ${sourceInWords(told)}`
+  const who = names.length > 0 ? listFirstTexts(names, PREVIEW_LIMIT) : `no one, according to ${sourceInWords(told)}`
   const byOtherVerbs = new Set(told.byOtherVerbs?.map(holder => `${formatHolderName(holder)} with ${holder.verb}`))
-  const verdict = [who, ...byOtherVerbs, ...formatDependsOnLines(told.dependsOn)].join(' · ')
+  const parts = [who, ...shortenList([...byOtherVerbs], PREVIEW_LIMIT), ...formatDependsOnLines(told.dependsOn)]
+  const verdict = truncate(parts.join(' · '), DISPLAY_LIMITS.permissionPreview)
   return { answers: [{ explanations: [{ verdict }] }] }
 }
 

@@ -13,11 +13,11 @@ import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
-import { createColumn } from '../../output/columns.ts'
 import { formatVerbAndTarget } from '../../request/format-request.ts'
 import { ANY_NAMESPACE, normalizeRequest } from '../../request/normalize.ts'
 import { createPaint, type Paint } from '../color.ts'
 import type { View } from '../report.ts'
+import { fitsOnLine, formatGrantTable, type GrantRow, wrapLine } from './grant-table.ts'
 
 /** What a user can do: one line for each rule, with the namespace, the grant and its place. */
 export function formatPermissionsText(
@@ -27,13 +27,15 @@ export function formatPermissionsText(
   const paint = createPaint(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
   const rows = permissions.map(({ namespace, words, by, actions, ...place }) => ({
-    cells: [namespaceInWords(namespace), words, formatBindingVia(place)],
+    heading: [namespaceInWords(namespace), words],
+    details: [formatBindingVia(place)],
     where: `${countRuleFromOne(by)}  ${formatLocation(place, nameObject)}`,
     dangers: [...new Set(actions.flatMap(({ danger }) => danger ?? []))],
   }))
   const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
-  const none = rows.length === 0 ? [`no ${certain}permissions in ${sourceInWords(notes)}`] : table(rows, paint)
-  return lines([paint.bold(toPrintableLine(who)), ...none, ...noteLines(notes, paint)])
+  const none =
+    rows.length === 0 ? [`no ${certain}permissions in ${sourceInWords(notes)}`] : formatGrantTable(rows, paint)
+  return lines([...wrapLine(who).map(paint.bold), ...none, ...noteLines(notes, paint)])
 }
 
 /** Who can send a request: each subject once, with a line for each of its bindings. */
@@ -44,9 +46,9 @@ export function formatHoldersText(
 ): string {
   const paint = createPaint(view.color)
   const { user, groups, ...asked } = request
-  const rowOf = (holder: Holder, index: number) => ({
-    cells: [
-      index === 0 ? formatHolderName(holder) : '',
+  const rowOf = (holder: Holder, index: number): GrantRow => ({
+    heading: [index === 0 ? formatHolderName(holder) : ''],
+    details: [
       ...(holder.verb ? [holder.verb] : []),
       ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(holder.grantedIn)] : []),
       countRuleFromOne(holder.by),
@@ -54,42 +56,35 @@ export function formatHoldersText(
     ],
     where: formatLocation(holder, view.nameObject),
   })
-  const rowsOf = (listedHolders: Holder[]) =>
-    [...groupBy(listedHolders, formatHolderName).values()].flatMap(subjectHolders => subjectHolders.map(rowOf))
+  const tableOf = (listedHolders: Holder[]) => {
+    const bySubject = [...groupBy(listedHolders, formatHolderName).values()]
+    const rows = bySubject.flatMap(subjectHolders => subjectHolders.map(rowOf))
+    return formatGrantTable(rows, paint)
+  }
   return lines([
     paint.bold(toPrintableLine(grantTitle(asked))),
-    ...(holders.length === 0 ? [`no one, according to ${sourceInWords(notes)}`] : table(rowsOf(holders), paint)),
-    ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...table(rowsOf(byOtherVerbs), paint)] : []),
+    ...(holders.length === 0 ? [`no one, according to ${sourceInWords(notes)}`] : tableOf(holders)),
+    ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...tableOf(byOtherVerbs)] : []),
     ...noteLines(notes, paint),
   ])
 }
 
 const noteLines = ({ dependsOn, byDefault, ...about }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
-  ...formatDependsOnLines(dependsOn).map(line => `${paint.result('depends', '?')} ${toPrintableLine(line)}`),
-  ...(byDefault.length === 0 ? [] : [toPrintableLine(`In every cluster: ${byDefault.join('; ')}`)]),
-  ...formatDeploymentLines(about).map(line => paint.dim(toPrintableLine(line))),
+  ...formatDependsOnLines(dependsOn).map(line => `${paint.result('depends', '?')} ${wrapLine(line).join('\n')}`),
+  ...formatDefaultGrants(byDefault),
+  ...formatDeploymentLines(about).flatMap(line => wrapLine(line).map(paint.dim)),
 ]
+
+/** One line, or one for each subject if that is too long. */
+function formatDefaultGrants(grants: readonly string[]): string[] {
+  if (grants.length === 0) return []
+  const line = toPrintableLine(`In every cluster: ${grants.join('; ')}`)
+  return fitsOnLine(line) ? [line] : ['In every cluster:', ...grants.flatMap(grant => wrapLine(grant, '  '))]
+}
 
 /** Without the user, who is ignored. */
 const grantTitle = (asked: Omit<ApiRequest, 'user' | 'groups'>): string =>
   formatVerbAndTarget(normalizeRequest({ ...asked, user: '' }))
-
-interface TableRow {
-  cells: string[]
-  where: string
-  dangers?: string[]
-}
-
-function table(rows: readonly TableRow[], paint: Paint): string[] {
-  const columns = (rows[0]?.cells ?? []).map((_, i) =>
-    createColumn(rows.map(({ cells }) => toPrintableLine(cells[i] ?? ''))),
-  )
-  return rows.flatMap(({ cells, where, dangers = [] }) => {
-    const padded = columns.map((pad, i) => pad(toPrintableLine(cells[i] ?? '')))
-    const marks = dangers.map(danger => paint.severity('error', `  ! can ${toPrintableLine(danger)}`))
-    return [`${padded.join('  ')}  ${paint.dim(toPrintableLine(where))}`, ...marks]
-  })
-}
 
 const formatLocation = ({ uri, range }: { uri: string; range: Range }, nameObject: View['nameObject']): string =>
   nameObject?.(uri, range) ?? formatFileLine(uri, range)
