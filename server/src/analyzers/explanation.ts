@@ -19,6 +19,8 @@ export interface StepDraft {
   subject?: string
   /** A few words to show at the end of the step's line, if the reason is too long for that. */
   brief?: string
+  /** For an end that denies a connection: the sentence of the reason or the remarks that says why. */
+  cause?: string
   at: Place
   /** Only one condition is not met. */
   near?: true

@@ -71,6 +71,8 @@ export interface TraceStep {
   subject?: string
   /** A few words to show at the end of the step's line, if the reason is too long for that. */
   brief?: string
+  /** For an end that denies a connection: the sentence of the reason or the remarks that says why. */
+  cause?: string
   uri: string
   range: Range
   path: string

@@ -265,7 +265,7 @@ describe('the trace of a connection', () => {
     assert.equal(
       explanationFormats.text({ request, explanations: [answer] }, { color: false }),
       `✗ Denied  shop/web → db/postgres TCP 5432
-Ingress rule 1 of db/p allows TCP 5433, not TCP 5432.
+Ingress rule 1 of db/p allows TCP 5433, not TCP 5432.  a.yaml:6
 ├ ✗ ingress of db/postgres  1 policy isolates it
 │ └ ✗ db/p  no rule allows it  a.yaml:5
 │   └ ✗ rule 1  matches the peer, but allows TCP 5433, not TCP 5432 (near miss)  a.yaml:6

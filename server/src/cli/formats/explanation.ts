@@ -7,7 +7,7 @@ import {
   withPeriod,
 } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
-import { type OutlineRow, outlineAnswer } from '../../api/outline.ts'
+import { listVisibleRows, type OutlineRow, outlineAnswer, type StepRow } from '../../api/outline.ts'
 import type { Request } from '../../api/request.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { summarizeCommand } from '../../features/query/overall.ts'
@@ -61,7 +61,7 @@ function json({ request, explanations, main }: AnsweredRequest, view: View): str
   return formatJsonOutput({ request, ...(main && { main }), explanations }, view)
 }
 
-/** For each answer: the verdict with the request, the reason, what is assumed, and the tree. */
+/** For each answer: the verdict with the request, its causes, what would change it, what is assumed, and the tree. */
 function text({ request, explanations }: AnsweredRequest, view: View): string {
   const paint = createPaint(view.color)
   const title = toPrintableLine(formatRequestTitle(request))
@@ -69,16 +69,40 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
   if (explanations.length === 0) return `${paint.bold(title)}\n└ no policy ${source} applies to this request\n`
   const blocks = explanations.map(explanation => {
     const result = RESULT_OF_WORD[explanation.word]
-    const notes = [...explanation.remarks.map(withPeriod), ...formatDeploymentLines(explanation)]
+    const outline = outlineAnswer(explanation)
     return [
       `${paint.bold(paint.result(result, `${SIGNS[result]} ${formatHeadline(explanation)}`))}  ${title}`,
-      toPrintableLine(withPeriod(explanation.reason)),
-      ...notes.map(line => paint.dim(toPrintableLine(line))),
-      ...drawn(toBranches(outlineAnswer(explanation), paint, view)),
+      ...formatSentences(explanation, outline, paint, view),
+      ...explanation.notes.map(toPrintableLine),
+      ...formatDeploymentLines({ ...explanation, notes: [] }).map(line => paint.dim(toPrintableLine(line))),
+      ...drawn(toBranches(outline, paint, view)),
       '',
     ].join('\n')
   })
   return blocks.join('\n')
+}
+
+/** The reason and the remarks. Those that say why an end denies a connection have the place of its rule or policy. */
+function formatSentences(
+  { reason, remarks }: Explanation,
+  outline: readonly OutlineRow[],
+  paint: Paint,
+  view: View,
+): string[] {
+  const rows = listVisibleRows(outline)
+  return [reason, ...remarks].map(sentence => {
+    const line = toPrintableLine(withPeriod(sentence))
+    const denyingEnd = rows.find(({ step }) => step.cause === sentence)
+    const place = denyingEnd ? placeOf(findCauseStep(denyingEnd), view) : ''
+    return place === '' ? line : `${line}  ${paint.dim(place)}`
+  })
+}
+
+/** The rule that the cause of a denial names, or else the first policy that isolates the pod. */
+function findCauseStep(denyingEnd: StepRow): TraceStep {
+  const steps = listVisibleRows(denyingEnd.children).map(({ step }) => step)
+  const namedRule = steps.find(({ role, decides, denies }) => role === 'rule' && (decides || denies))
+  return namedRule ?? steps.find(({ role }) => role === 'policy') ?? denyingEnd.step
 }
 
 /** Conditions are next to their rule, and groups and notes have no line of their own. */

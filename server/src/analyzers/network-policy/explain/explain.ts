@@ -19,7 +19,7 @@ import type { AdjustPod } from './resolve-ends.ts'
 import { suggestConnections } from './suggested-ends.ts'
 import { buildSideStep } from './trace/side-step.ts'
 import { listDenyingPolicies, policyAllows } from './trace/side-words.ts'
-import { describeConnectionVerdict, findDecidingSides } from './trace/verdict.ts'
+import { describeConnectionVerdict, describeDenialCause, findDecidingSides } from './trace/verdict.ts'
 import { findUnknownEnds, withSuggestedEnds } from './unknown-ends.ts'
 
 /** Explains connections, one at a time. There is no answer if there are no objects. */
@@ -113,9 +113,11 @@ function explanationOf(
       if (unknown.some(({ isMistake }) => isMistake)) return []
       const deciding = findDecidingSides(evaluated)
       const sides = new Set([...deciding, egress, ingress])
-      return Array.from(sides, side =>
-        buildSideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object, cluster),
-      )
+      return Array.from(sides, side => {
+        const step = buildSideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object, cluster)
+        const cause = describeDenialCause(side, asking)
+        return cause === undefined ? step : { ...step, cause }
+      })
     },
   }
 }

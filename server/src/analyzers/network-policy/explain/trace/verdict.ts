@@ -126,6 +126,10 @@ function allowedInWords(sides: readonly SideResult[]): string {
   )
 }
 
+/** The sentence that says why a side denies the connection; undefined if it does not. */
+export const describeDenialCause = (side: SideResult, asking: ResolvedConnection): string | undefined =>
+  side.verdict === 'denied' ? denialInWords(side, asking, {})[0] : undefined
+
 /** The rule to change, and then what its peer lacks, unless a line of `opposites` says so. */
 function denialInWords(evaluated: SideResult, asking: ResolvedConnection, opposites: OppositeVerdicts): string[] {
   const { side, subject, otherEnd: peerEndpoint, ruling } = evaluated
