@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, test } from 'vitest'
+import type { Reach } from '../../server/src/index.ts'
 import { CLI } from '../cli/run-scenario.ts'
 import { auditFlags, readAuditEvents } from './control-plane/audit-log.ts'
 import { type Cluster, startCluster } from './control-plane/cluster.ts'
@@ -121,7 +122,11 @@ test('Answers are about all pages of the lists in the cluster', () => {
   const web = ['explain', '--context', 'alice', '--request', 'shop/web -> shop/db 80']
   assert.match(run(...web).stdout, /^✓ Allowed .* {2}cluster alice: NetworkPolicy shop\/db$/ms)
   // The Deployment represents its pod.
-  assert.deepEqual(run('reach', '--context', 'alice').stdout.match(/^shop\/\S+/gm), ['shop/db', 'shop/web'])
+  const { ends, inScope }: Reach = JSON.parse(run('reach', '--context', 'alice', '--format', 'json').stdout)
+  assert.deepEqual(
+    ends.slice(0, inScope).map(({ title }) => title),
+    ['shop/db', 'shop/web'],
+  )
 })
 
 test('The address of a pod means the pod', () => {

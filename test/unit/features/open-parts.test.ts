@@ -246,16 +246,17 @@ describe('Answers about what templates, controllers and other engines add', () =
 })
 
 describe('What reaches what', () => {
-  const textOf = (documents: string[]) =>
-    formatReach(reach([{ uri: 'all.yaml', text: documents.join('---\n') }]), 'text')
+  const textOf = (documents: string[], options = {}) =>
+    formatReach(reach([{ uri: 'all.yaml', text: documents.join('---\n') }], options), 'text')
   it('depends on templated policyTypes', () => {
-    assert.doesNotMatch(textOf([...PODS, policy('podSelector: {}\n  policyTypes: {{ .Values.types }}')]), /✓/)
+    assert.doesNotMatch(textOf([...PODS, policy('podSelector: {}\n  policyTypes: {{ .Values.types }}')]), /[✓!]/)
   })
   it('has one row for many policies that deny', () => {
     const names = Array.from({ length: 60 }, (_, i) => `w${i}`)
-    assert.match(
-      textOf(names.flatMap(name => [workload(name), policy(`podSelector: {matchLabels: {app: ${name}}}`, name)])),
-      /denied by 60 different policies/,
-    )
+    const documents = names.flatMap(name => [
+      workload(name),
+      policy(`podSelector: {matchLabels: {app: ${name}}}`, name),
+    ])
+    assert.match(textOf(documents, { workload: 'w0' }), /denied by 60 different policies/)
   })
 })

@@ -45,8 +45,8 @@ ${VERSION_HELP}
 ${GATES_HELP}
   --help                     Show this help.
 
-Formats: text lists what each workload reaches and what reaches it; markdown is a table (lists for one
-workload, or if the table would be too wide); mermaid and svg are diagrams; json contains everything.
+Formats: text lists what is allowed, and for one workload also the rules; markdown is a table (lists for
+one workload, or if the table would be too wide); mermaid and svg are diagrams; json contains everything.
 
 Exit status: 0 success, 1 no workloads in the files, 2 the command failed, or a file could not be read.
 

@@ -5,6 +5,8 @@ import { listFirstTexts } from '../../base/wording.ts'
 import { createColumn } from '../columns.ts'
 import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
 import { formatReachMarkdown } from './markdown.ts'
+import { buildOverview } from './overview/overview.ts'
+import { formatOverview } from './overview/text.ts'
 import { reachListNotes } from './picture/notes.ts'
 import { buildReachPicture, type PictureNode } from './picture/picture.ts'
 import { mergeDeniedRows } from './short-lists.ts'
@@ -37,12 +39,16 @@ export const formatReach = (
   nameObject?: NameObject,
 ): string => FORMATS[format](reach, dim, nameObject)
 
-/** The connections of each workload in the scope in both directions, for a terminal. */
+/** For a terminal: an overview of several workloads, or the connections of a single one with their rules. */
 function reachText(reach: Reach, dim: Dim, nameObject?: NameObject): string {
-  const { groups, listsFor } = createConnectionLists(reach)
-  const parts = groups.map(group => partOf(listsFor(group), nameObject))
+  const parts = reach.inScope > 1 ? formatOverview(buildOverview(reach)) : formatWorkload(reach, nameObject)
   const notes = [...reachListNotes({ ...reach, ...withoutDeployments() }), ...formatDeploymentLines(reach).map(dim)]
   return [...parts, ...(notes.length > 0 ? [`${notes.join('\n')}\n`] : [])].join('\n')
+}
+
+function formatWorkload(reach: Reach, nameObject?: NameObject): string[] {
+  const { groups, listsFor } = createConnectionLists(reach)
+  return groups.map(group => partOf(listsFor(group), nameObject))
 }
 
 function partOf({ members, reaches, isReachedBy }: WorkloadConnections, nameObject?: NameObject): string {

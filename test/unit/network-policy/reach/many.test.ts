@@ -33,8 +33,8 @@ it('Denied pairs neither leave workloads out nor make the answer large', () => {
   assert.deepEqual([all.inScope, all.leftOut], [COUNT, 0])
   assert.ok(all.verdicts.length < 10 * COUNT)
   const printed = formatReach(all, 'text')
-  assert.match(printed, /TCP 80 +shop\/p6 +\(egress rule 1 of shop\/p5, ingress rule 1 of shop\/p6\)/)
-  assert.match(printed, /shop\/p7 +\(denied at ingress\)/)
+  assert.match(printed, /✓ TCP 80 +shop: p5 → p6\n/)
+  assert.match(printed, /Everything else is denied/)
   assert.match(printed, /Choose a workload to see which policies deny/)
 })
 

@@ -1,0 +1,32 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { type PeerConnection, sortPeers } from './connections.ts'
+
+/**
+ * Splits connections into few groups, in each of which every source connects to every destination. Only connections with
+ * the same label share a group.
+ */
+export function mergeConnections(
+  connections: readonly PeerConnection[],
+  labelOf: (connection: PeerConnection) => string,
+): PeerConnection[][] {
+  const groups = [...groupBy(connections, labelOf).values()].flatMap(alike => {
+    const [bySource, byDestination] = [mergeEqualEnds(alike, 'from', 'to'), mergeEqualEnds(alike, 'to', 'from')]
+    return byDestination.length < bySource.length ? byDestination : bySource
+  })
+  return groups.sort(([a], [b]) => (a && b ? a.from.id - b.from.id || a.to.id - b.to.id : 0))
+}
+
+/** Joins the peers at `end` that have the same peers at `otherEnd`. */
+function mergeEqualEnds(
+  connections: readonly PeerConnection[],
+  end: 'from' | 'to',
+  otherEnd: 'from' | 'to',
+): PeerConnection[][] {
+  const listsByPeer = groupBy(connections, connection => connection[end]).values()
+  const listsByOtherEnds = groupBy(listsByPeer, list =>
+    sortPeers(list.map(connection => connection[otherEnd]))
+      .map(({ id }) => id)
+      .join(),
+  )
+  return Array.from(listsByOtherEnds.values(), lists => lists.flat())
+}

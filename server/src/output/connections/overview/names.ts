@@ -1,0 +1,32 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { countInWords, listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
+import type { Peer } from './connections.ts'
+
+/** Names peers in a few words. Inside the namespace `within`, the names leave it out. */
+export type NamePeers = (peers: readonly Peer[], within?: string) => string
+
+/** "shop/web, db/*", "12 namespaces", "shop/web, shop/cart, db/* and 5 more". */
+export function createPeerNamer(workloads: readonly Peer[]): NamePeers {
+  const peersByNamespace = groupBy(workloads, ({ namespace }) => namespace)
+  return (peers, within) => {
+    const groups = Array.from(
+      groupBy(peers, ({ namespace }) => namespace),
+      ([namespace, members]) => ({
+        namespace,
+        titles: listPeerTitles(members),
+        isWhole: Boolean(namespace) && members.length === peersByNamespace.get(namespace)?.length,
+      }),
+    )
+    if (groups.length > PHRASES_LIMIT.most && groups.every(({ isWhole }) => isWhole))
+      return countInWords(groups.length, 'namespace')
+    const names = groups.flatMap(({ namespace, titles, isWhole }) => {
+      if (isWhole && titles.length > 2) return within ? `all ${titles.length} workloads` : `${namespace}/*`
+      return within ? titles.map(title => title.slice(within.length + 1)) : titles
+    })
+    return listFirstTexts(names, PHRASES_LIMIT)
+  }
+}
+
+export const listPeerTitles = (peers: readonly Peer[]): string[] => [
+  ...new Set(peers.flatMap(({ members }) => members.map(({ title }) => title))),
+]

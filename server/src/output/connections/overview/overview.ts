@@ -1,0 +1,204 @@
+/** The allowed connections of many workloads as a short list, for the terminal and the editor. */
+import type { Reach, ReachVerdict } from '../../../api/reach.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
+import { allowedPortsInWords, listVerdictDependencies } from '../words.ts'
+import { findOneSided, findOpenDestinations, isLeftToPlugin, type OpenDestination } from './attention.ts'
+import {
+  buildPeerGraph,
+  isAllowedConnection,
+  isBetweenWorkloads,
+  type Peer,
+  type PeerConnection,
+  type PeerGraph,
+  sortPeers,
+} from './connections.ts'
+import { mergeConnections } from './merge.ts'
+import { createPeerNamer, type NamePeers } from './names.ts'
+
+export interface Overview {
+  /** Only those with rows. */
+  sections: { title: string; rows: OverviewRow[] }[]
+  /** The sentence about all pairs without a row. */
+  denied: string
+}
+
+export interface OverviewRow {
+  type: 'allowed' | 'one-sided' | 'depends' | 'open'
+  /** "shop/web → db/postgres" */
+  text: string
+  /** "TCP 5432"; empty if none are certain. */
+  ports: string
+  /** Why the row deserves a look. Rows with the same note are next to each other. */
+  note?: string
+  /** What the row merges. It is never empty. */
+  connections: PeerConnection[]
+}
+
+export const OVERVIEW_SIGNS: Readonly<Record<OverviewRow['type'], string>> = {
+  allowed: '✓',
+  'one-sided': '✗',
+  depends: '?',
+  open: '!',
+}
+
+export function buildOverview(reach: Reach): Overview {
+  const graph = buildPeerGraph(reach)
+  const namePeers = createPeerNamer(graph.workloads)
+  const openDestinations = findOpenDestinations(graph)
+  const implied = new Set(openDestinations.flatMap(destination => destination.implied))
+  const isListed = (connection: PeerConnection) => isAllowedConnection(connection) && !implied.has(connection)
+  const listed = graph.connections.filter(isListed)
+  const crossing = listed.filter(connection => isBetweenWorkloads(connection) && !isInsideNamespace(connection))
+  const outside = listed.filter(connection => !isBetweenWorkloads(connection))
+  const attentionRows = [
+    ...listOneSidedRows(graph, namePeers),
+    ...listUndecidedRows(graph, namePeers),
+    ...listHostNetworkRows(graph, namePeers),
+    ...listOpenRows(openDestinations, namePeers),
+  ]
+  const sections = [
+    { title: 'Look at these', rows: attentionRows },
+    { title: 'Between namespaces', rows: listAllowedRows(crossing, namePeers) },
+    { title: 'Inside a namespace', rows: listInsideRows(graph, isListed, namePeers) },
+    { title: 'Outside: other pods and addresses', rows: listOutsideRows(outside, namePeers) },
+  ]
+  return { sections: sections.filter(({ rows }) => rows.length > 0), denied: describeDenied(reach, graph) }
+}
+
+function describeDenied({ leftOut, scope }: Reach, { connections }: PeerGraph): string {
+  if (!connections.some(({ verdict }) => verdict.allowed === 'none')) return 'No connection is denied on all ports.'
+  if (leftOut > 0) return 'All other connections of the listed workloads are denied.'
+  return scope === '' ? 'Everything else is denied.' : `All other connections of ${scope} are denied.`
+}
+
+const isInsideNamespace = (connection: PeerConnection): boolean =>
+  isBetweenWorkloads(connection) && connection.from.namespace === connection.to.namespace
+
+const formatCertainPorts = memoizeByObject((verdict: ReachVerdict) =>
+  verdict.allowed === 'depends' && !verdict.certain ? '' : allowedPortsInWords(verdict),
+)
+
+const portsOf = (connection: PeerConnection | undefined): string =>
+  connection ? formatCertainPorts(connection.verdict) : ''
+
+const listSources = (connections: readonly PeerConnection[]): Peer[] => sortPeers(connections.map(({ from }) => from))
+
+const listDestinations = (connections: readonly PeerConnection[]): Peer[] => sortPeers(connections.map(({ to }) => to))
+
+function describeEnds(connections: readonly PeerConnection[], namePeers: NamePeers, within?: string): string {
+  const sources = namePeers(listSources(connections), within)
+  const isToItself = connections.every(({ from, to }) => from === to && from.members.length === 1)
+  const destinations = isToItself ? 'its own pods' : namePeers(listDestinations(connections), within)
+  return `${within ? `${within}: ` : ''}${sources} → ${destinations}`
+}
+
+function listAllowedRows(allowed: readonly PeerConnection[], namePeers: NamePeers, within?: string): OverviewRow[] {
+  return mergeConnections(allowed, portsOf).map(connections => ({
+    type: 'allowed',
+    text: describeEnds(connections, namePeers, within),
+    ports: portsOf(connections[0]),
+    connections,
+  }))
+}
+
+/** Pods that no file shows come before addresses. They do not share rows, in which one could hide the other. */
+function listOutsideRows(outside: readonly PeerConnection[], namePeers: NamePeers): OverviewRow[] {
+  const groups = groupBy(outside, ({ from, to }) => `${from.type} ${to.type}`)
+  return [...groups.values()].flatMap(connections => listAllowedRows(connections, namePeers))
+}
+
+/** Namespaces in which all pairs have the same ports share a row. */
+function listInsideRows(
+  { connections }: PeerGraph,
+  isListed: (connection: PeerConnection) => boolean,
+  namePeers: NamePeers,
+): OverviewRow[] {
+  const pairsByNamespace = groupBy(connections.filter(isInsideNamespace), ({ from }) => from.namespace)
+  const namespaces = [...pairsByNamespace.values()].filter(pairs => pairs.some(isListed))
+  const flatByPorts = groupBy(namespaces.filter(isFlatNamespace), pairs => portsOf(pairs[0]))
+  return [
+    ...Array.from(flatByPorts, ([ports, flatNamespaces]) => toFlatRow(flatNamespaces, ports)),
+    ...namespaces
+      .filter(pairs => !isFlatNamespace(pairs))
+      .flatMap(pairs => listAllowedRows(pairs.filter(isListed), namePeers, pairs[0]?.from.namespace)),
+  ]
+}
+
+const isFlatNamespace = (pairs: readonly PeerConnection[]): boolean =>
+  pairs.every(
+    pair =>
+      Boolean(pair.from.namespace) &&
+      pair.from.inScope &&
+      isAllowedConnection(pair) &&
+      portsOf(pair) === portsOf(pairs[0]),
+  )
+
+function toFlatRow(namespaces: readonly PeerConnection[][], ports: string): OverviewRow {
+  const names = namespaces.map(pairs => pairs[0]?.from.namespace ?? '')
+  const place = `${names.length > 1 ? 'in each of ' : ''}${listFirstTexts(names, PHRASES_LIMIT)}`
+  return { type: 'allowed', text: `${place}: all workloads reach each other`, ports, connections: namespaces.flat() }
+}
+
+function listOneSidedRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[] {
+  const oneSided = new Set([...findOneSided(graph, 'egress'), ...findOneSided(graph, 'ingress')])
+  return [...groupBy(oneSided, describeOneSided)].flatMap(([note, alike]) =>
+    mergeConnections(alike, () => note).map(connections => ({
+      type: 'one-sided',
+      text: describeEnds(connections, namePeers),
+      ports: '',
+      note,
+      connections,
+    })),
+  )
+}
+
+function describeOneSided({ verdict: { egress, ingress } }: PeerConnection): string {
+  if (ingress.allowed === 'none') return 'The source allows it, but the destination does not.'
+  if (egress.allowed === 'none') return 'The destination allows it, but the source does not.'
+  return 'The source and the destination allow different ports.'
+}
+
+function listUndecidedRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[] {
+  const undecided = graph.connections.filter(
+    connection => connection.verdict.allowed === 'depends' && !isLeftToPlugin(connection),
+  )
+  return [...groupBy(undecided, describeDependencies)].flatMap(([note, alike]) =>
+    mergeConnections(alike, portsOf).map(connections => ({
+      type: 'depends',
+      text: describeEnds(connections, namePeers),
+      ports: portsOf(connections[0]),
+      note,
+      connections,
+    })),
+  )
+}
+
+const describeDependencies = ({ verdict }: PeerConnection): string =>
+  `Depends on ${listVerdictDependencies(verdict).join(' and ') || 'the network plugin'}.`
+
+function listHostNetworkRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[] {
+  const connections = graph.connections.filter(isLeftToPlugin)
+  if (connections.length === 0) return []
+  const peers = sortPeers(connections.flatMap(({ from, to }) => [from, to])).filter(usesHostNetwork)
+  const text = `from and to ${namePeers(peers) || 'the nodes'}`
+  return [{ type: 'depends', text, ports: '', note: 'With hostNetwork, the network plugin decides.', connections }]
+}
+
+const usesHostNetwork = ({ members }: Peer): boolean =>
+  members.some(member => 'hostNetwork' in member && member.hostNetwork)
+
+function listOpenRows(destinations: readonly OpenDestination[], namePeers: NamePeers): OverviewRow[] {
+  const groups = groupBy(destinations, ({ audience, example }) => `${audience} ${portsOf(example)}`)
+  return Array.from(groups.values(), alike => {
+    const connections = alike.map(({ example }) => example)
+    return {
+      type: 'open',
+      text: `${alike[0]?.audience} → ${namePeers(listDestinations(connections))}`,
+      ports: portsOf(connections[0]),
+      note: 'Open to any source that has no egress policy.',
+      connections,
+    }
+  })
+}
