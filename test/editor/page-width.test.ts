@@ -56,7 +56,7 @@ test('pages fit an editor of half the width', async () => {
     ),
     diff: renderDiffPage('Diff', await ask('diff', ROLES), nonce, place => ({ text: place.uri, place })),
     reach: renderReachPage(await ask('reach', example('network-policies/mistakes'), { nonce }), focus, nonce),
-    matrix: renderReachPage(await ask('reach', writeMall('mall', 'a-release-with-a-long-name-')), focus, nonce),
+    connections: renderReachPage(await ask('reach', writeMall('mall', 'a-release-with-a-long-name-')), focus, nonce),
   }
   const browser = await launchBrowser(await findPrograms(['chromium']))
   onTestFinished(() => browser.close())

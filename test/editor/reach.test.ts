@@ -17,7 +17,7 @@ test('a user reads the connections of twelve workloads, asks about two of them, 
   await inWindow({ folder, file: 'mall.yaml' }, async code => {
     await chooseEverything(code)
     await explainWithKeyboard(code)
-    await explainDeniedCell(code)
+    await explainMergedRow(code)
     await focusOnWorkload(code)
     await followLine(code)
   })
@@ -38,29 +38,29 @@ async function chooseEverything(code: VsCode): Promise<void> {
   await page(code).getByText('Focus on: mall').press('Enter')
   await page(code).getByRole('link', { name: 'All workloads' }).press('Enter')
   await page(code).getByText('Focus on: all workloads').waitFor()
-  await code.screenshot('reach-matrix')
+  await code.screenshot('reach-list')
 }
 
-/** The rows and columns begin with banners, basket and basket-cache. */
 async function explainWithKeyboard(code: VsCode): Promise<void> {
-  await page(code).locator('[role=grid] [tabindex="0"]').waitFor()
   await page(code).getByText('Focus on: all workloads').press('Tab')
-  for (const key of ['ArrowDown', 'ArrowRight', 'ArrowRight']) await page(code).locator(':focus').press(key)
-  assert.equal(await page(code).locator(':focus').textContent(), '8005')
-  assert.match((await page(code).locator('.current').textContent()) ?? '', /ingress rule 1 of mall\/basket-cache/)
-  assert.equal(await page(code).locator('[role=grid] :is(a, [tabindex]):not([tabindex="-1"])').count(), 1)
+  await page(code).locator(':focus').pressSequentially('8005')
+  await page(code).getByText('Showing 1 of').waitFor()
+  await page(code).locator(':focus').press('Tab')
   await page(code).locator(':focus').press('Enter')
   await expectAnswer(code, /^Allowed.*mall\/basket → mall\/basket-cache/)
 }
 
-async function explainDeniedCell(code: VsCode): Promise<void> {
-  await page(code).getByRole('link', { name: 'mall/banners → mall/basket: denied' }).click()
-  await expectAnswer(code, /^Denied.*mall\/banners → mall\/basket/)
-  await code.screenshot('reach-denied')
+/** The link of a merged row explains the pair that matches the filter. */
+async function explainMergedRow(code: VsCode): Promise<void> {
+  await page(code).getByRole('searchbox').fill('offers inventory')
+  await page(code).getByRole('link', { name: 'Explain mall/personalized-offers → mall/inventory' }).click()
+  await expectAnswer(code, /^Allowed.*mall\/personalized-offers → mall\/inventory/)
+  await code.screenshot('reach-filtered')
 }
 
 async function focusOnWorkload(code: VsCode): Promise<void> {
-  await page(code).getByRole('link', { name: 'basket-cache', exact: true }).click()
+  await page(code).getByText('Focus on: all workloads').click()
+  await page(code).getByRole('link', { name: 'mall/basket-cache', exact: true }).click()
   await page(code).getByText('Focus on: mall/basket-cache').waitFor()
   assert.deepEqual(await page(code).locator('.edge > title', { hasText: '8005' }).allTextContents(), [
     'mall/basket to mall/basket-cache: TCP 8005, ingress rule 1 of mall/basket-cache',

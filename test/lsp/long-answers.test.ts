@@ -11,7 +11,7 @@ import type { Permissions } from '../../server/src/api/permissions.ts'
 import { flatMapTask } from '../../server/src/base/task.ts'
 import type { Converter } from '../../server/src/lsp/convert.ts'
 import { cachePerDocument } from '../../server/src/lsp/per-document.ts'
-import type { ExplainResult, Limited, ReachMatrix, ReachPicture } from '../../server/src/lsp/protocol.ts'
+import type { ExplainResult, Limited, ReachOverview, ReachPicture } from '../../server/src/lsp/protocol.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
 import { isThorough } from '../amount.ts'
 import { cursor, startClient, type TestClient, URI } from './client.ts'
@@ -127,7 +127,7 @@ for (const [method, paramsFor, policies = numbers(2000).map(policy)] of LONG_REQ
   })
 }
 
-const reach = <R = ReachMatrix>({ connection }: TestClient, scope = {}) =>
+const reach = <R = ReachOverview>({ connection }: TestClient, scope = {}) =>
   connection.sendRequest<R>('whichrule/reach', { textDocument: { uri: URI }, ...scope })
 
 test.runIf(isThorough)(
@@ -140,11 +140,8 @@ test.runIf(isThorough)(
     )
     const answer = await reach(client)
     assert.ok(JSON.stringify(answer).length < 2_000_000)
-    assert.equal(answer.sources.length, 102)
-    assert.match(
-      answer.notes.join('\n'),
-      /which policies deny.*\n1400 workloads are not shown.*\nChoose a namespace or/,
-    )
+    assert.match(answer.denied, /^This list leaves out \d+ rows/)
+    assert.match(answer.notes.join('\n'), /which policies deny.*\n\d+ workloads are not shown.*\nChoose a namespace or/)
     const { lists, notes } = await reach<ReachPicture>(client, { workload: 'shop/pod-399' })
     assert.deepEqual([lists.length, notes], [1, []])
   },
@@ -153,10 +150,10 @@ test.runIf(isThorough)(
 test('Workloads that all policies treat alike are listed together, however many there are', async () => {
   const pods = numbers(600).map(i => pod(i, `app: a${i}, tier: ${i < 300 ? 'front' : 'back'}`))
   const isolated = policy(0).replace('app: a0', 'tier: back').replace('app: a1', 'tier: front')
-  const { sources, notes } = await reach(await opened([isolated, ...pods].join('---\n')))
+  const { sections, notes } = await reach(await opened([isolated, ...pods].join('---\n')))
   assert.deepEqual(
-    sources.map(({ members }) => members.length),
-    [300, 300, 1, 1],
+    sections.map(({ rows }) => rows.length),
+    [1, 1, 2],
   )
   assert.deepEqual(notes, [
     '300 of 600 workloads accept connections from everywhere (no ingress policy).',

@@ -6,7 +6,7 @@ import { notify } from '../notifications.ts'
 import { REVEAL } from '../page/html.ts'
 import { createPagePanel as openPage } from '../page/panel.ts'
 import type { Server } from '../server.ts'
-import { EXPLAIN } from './matrix.ts'
+import { EXPLAIN } from './overview.ts'
 import { renderReachPage } from './page.ts'
 import { type DiagramScope, FOCUS, formatDiagramScope } from './scopes.ts'
 

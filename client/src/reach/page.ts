@@ -7,8 +7,8 @@ import {
   sentencePartHtml,
   tableHtml,
 } from '../page/html.ts'
-import { MATRIX_STYLE, renderMatrix } from './matrix.ts'
-import { MATRIX_SCRIPT } from './matrix-script.ts'
+import { OVERVIEW_STYLE, renderOverview } from './overview.ts'
+import { OVERVIEW_SCRIPT } from './overview-script.ts'
 import { type DiagramScope, FOCUS, formatDiagramScope, listDiagramScopeChoices } from './scopes.ts'
 
 interface Focus {
@@ -17,14 +17,14 @@ interface Focus {
   workloads: WorkloadsResult
 }
 
-/** The page with allowed connections: a matrix, or a picture with lists below it. */
+/** The page with allowed connections: one list for many workloads, or a picture with lists below it. */
 export function renderReachPage(result: ReachResult, focus: Focus, nonce: string, canDownload = false): string {
   const { title } = result
   const notes = answerNotesHtml(result.notes, canDownload)
   const top = (style: string) => `<style nonce="${nonce}">${STYLE}${style}</style>\n${focusHtml(focus)}`
-  if ('cells' in result) {
-    const body = [top(MATRIX_STYLE), renderMatrix(result, focus.uri), notes].join('\n')
-    return renderPageHtml({ title, nonce, body, script: MATRIX_SCRIPT })
+  if ('sections' in result) {
+    const body = [top(OVERVIEW_STYLE), renderOverview(result, focus.uri), notes].join('\n')
+    return renderPageHtml({ title, nonce, body, script: OVERVIEW_SCRIPT })
   }
   const picture =
     result.lists.length > 0

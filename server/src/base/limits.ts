@@ -133,10 +133,8 @@ export const DISPLAY_LIMITS = {
   entries: 1_000,
   /** The columns of a table. A wider one becomes a list. */
   columns: 16,
-  /** The workloads whose lines can be followed in a picture. An editor's page shows more of them as a matrix. */
+  /** The workloads whose lines can be followed in a picture. An editor's page shows more of them as a list. */
   picturedWorkloads: 6,
-  /** The sources, and the destinations, of that matrix. */
-  matrixHeadings: 100,
   /** What a picture of connections shows. */
   picture: { nodes: 32, edges: 64 },
   /** The characters of a quoted value or a name. */

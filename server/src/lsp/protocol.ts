@@ -129,7 +129,7 @@ export interface ReachParams {
 }
 
 /** The allowed connections between workloads, according to the policies of the file and its related files. */
-export type ReachResult = ReachPicture | ReachMatrix
+export type ReachResult = ReachPicture | ReachOverview
 
 /** For one workload, or a few. */
 export interface ReachPicture {
@@ -141,31 +141,34 @@ export interface ReachPicture {
 }
 
 /** For more workloads than a picture can show. */
-export interface ReachMatrix {
+export interface ReachOverview {
   title: string
-  sources: ReachHeading[]
-  destinations: ReachHeading[]
-  /** [source][destination]; null for a Pod and itself, and if neither end is in the scope. */
-  cells: (ReachCell | null)[][]
+  sections: { title: string; rows: ReachOverviewRow[] }[]
+  /** The sentence about all pairs without a row. */
+  denied: string
   notes: string[]
 }
 
-export interface ReachHeading {
-  /** "" if the files do not name it; absent for pods that no file shows, and for addresses. */
-  namespace?: string
-  /** Several if all policies treat them alike. `workload` is the scope for whichrule/reach. */
-  members: { name: string; workload?: string }[]
+export interface ReachOverviewRow {
+  type: 'allowed' | 'one-sided' | 'depends' | 'open'
+  sign: string
+  /** "shop/web → 12 namespaces" */
+  text: string
+  /** "TCP 5432"; empty if none are certain. */
+  ports: string
+  /** Why the row deserves a look. */
+  note?: string
+  /** All ends, also those that `text` only counts. */
+  names: string[]
+  /** The first connections that the row merges, and the number of the others. */
+  pairs: ReachPair[]
+  morePairs: number
 }
 
-export interface ReachCell {
-  allowed: 'all' | 'some' | 'none' | 'depends'
-  /** A few short lines: "5432", "UDP 53", "+2". */
-  ports: string[]
-  /** Only some of the addresses have these ports. */
-  isPartial?: boolean
-  /** Both ends, the verdict and its reason. */
-  description: string
-  /** For whichrule/explain. If no request can name an end, the cell has the place of what decides instead. */
+export interface ReachPair {
+  /** "shop/web → db/postgres" */
+  text: string
+  /** For whichrule/explain. If no request can name an end, the pair has the place of what decides instead. */
   request?: string
   place?: { uri: string; range: Range }
 }

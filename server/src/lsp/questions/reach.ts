@@ -1,10 +1,11 @@
 import type { Reach } from '../../api/reach.ts'
 import type { Range } from '../../api/text.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { listConnections, READABLE } from '../../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../../output/connections/lists.ts'
-import { needsMatrix } from '../../output/connections/matrix/headings.ts'
 import { formatReachTitle, reachNotes } from '../../output/connections/picture/notes.ts'
+import { buildReachPicture } from '../../output/connections/picture/picture.ts'
 import { shortenLists } from '../../output/connections/short-lists.ts'
 import { renderReachSvg } from '../../output/connections/svg/svg.ts'
 import type { ReasonPart } from '../../output/connections/words.ts'
@@ -13,7 +14,7 @@ import { isObject, readOptionalTextParam } from '../params.ts'
 import type { ReachList, ReachPart, ReachPicture, ReachResult, ReachRow } from '../protocol.ts'
 import { awaitQueryContext, type QueryContext } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
-import { buildReachMatrix } from './reach-matrix.ts'
+import { toReachOverview } from './reach-overview.ts'
 
 /** Answers whichrule/reach for a file and its related files, as shown in the editor. */
 export async function handleReach(text: OpenText, params: unknown): Promise<Task<ReachResult>> {
@@ -22,7 +23,7 @@ export async function handleReach(text: OpenText, params: unknown): Promise<Task
 
 /**
  * Lists the connections of the workload or namespace in `params`, or else of all workloads. Returns them as a picture,
- * or as a matrix if `needsMatrix` says so.
+ * or as a list if they are too many.
  */
 function* answerReach({ snapshot, options }: QueryContext, { session }: OpenText, params: unknown): Task<ReachResult> {
   const namespace = readOptionalTextParam(params, 'namespace')
@@ -34,7 +35,15 @@ function* answerReach({ snapshot, options }: QueryContext, { session }: OpenText
     locate: object => relocateObject(object, snapshot, session.converter),
     mostConnections: READABLE,
   })
-  return needsMatrix(reach) ? yield* buildReachMatrix(reach) : toPicture(reach, params)
+  return fitsInPicture(reach) ? toPicture(reach, params) : toReachOverview(reach)
+}
+
+/** One workload always has a picture, because all of its lines meet at one box. */
+function fitsInPicture(reach: Reach): boolean {
+  if (reach.inScope <= 1) return true
+  if (reach.inScope > DISPLAY_LIMITS.picturedWorkloads) return false
+  const boxes = buildReachPicture(reach).nodes.filter(({ type }) => type === 'workload')
+  return boxes.length <= DISPLAY_LIMITS.picturedWorkloads
 }
 
 function toPicture(reach: Reach, params: unknown): ReachPicture {

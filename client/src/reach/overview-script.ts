@@ -1,0 +1,58 @@
+/**
+ * Filters the rows. Each edit of a file loads the page again, so the script also restores the filter and the unfolded
+ * rows. It is source text, because the types of the DOM are not available in the extension.
+ */
+export const OVERVIEW_SCRIPT = `
+const filter = document.getElementById('filter')
+const rows = [...document.querySelectorAll('.row')]
+const summaries = [...document.querySelectorAll('.row summary')]
+const editor = globalThis.acquireVsCodeApi?.()
+
+const hasWords = (text, words) => words.every(word => text.toLowerCase().includes(word))
+
+// A merged row shows and explains the pairs that match. If only its ports match, that is all of them.
+function filterPairs(row, words) {
+  const pairs = [...row.querySelectorAll('.pair')]
+  const matching = pairs.filter(pair => hasWords(pair.textContent, words))
+  const shown = matching.length > 0 ? matching : pairs
+  for (const pair of pairs) pair.hidden = !shown.includes(pair)
+  if (shown.length > 0) explainPair(row.querySelector('.explain'), shown[0].firstElementChild)
+}
+
+function explainPair(link, pairLink) {
+  link.href = pairLink.href
+  link.textContent = pairLink.href.startsWith('command:whichrule.reveal') ? 'Open' : 'Explain'
+  link.title = link.ariaLabel = link.textContent + ' ' + pairLink.textContent
+}
+
+function applyFilter() {
+  const words = filter.value.toLowerCase().split(' ').filter(Boolean)
+  for (const row of rows) {
+    row.hidden = !hasWords(row.dataset.names, words)
+    filterPairs(row, words)
+  }
+  for (const section of document.querySelectorAll('section')) section.hidden = !section.querySelector('.row:not([hidden])')
+  const count = rows.filter(row => !row.hidden).length
+  document.getElementById('matches').textContent = words.length > 0 ? 'Showing ' + count + ' of ' + rows.length + ' rows.' : ''
+  // The sentence is only true below the whole list.
+  document.getElementById('denied').hidden = words.length > 0
+}
+
+function saveState() {
+  const unfolded = summaries.filter(summary => summary.parentElement.open).map(summary => summary.textContent)
+  editor?.setState({ title: document.title, filter: filter.value, unfolded })
+}
+
+function restoreState() {
+  const state = editor?.getState()
+  if (state?.title !== document.title) return
+  filter.value = state.filter
+  for (const summary of summaries) summary.parentElement.open = state.unfolded.includes(summary.textContent)
+  applyFilter()
+}
+
+restoreState()
+filter.addEventListener('input', applyFilter)
+filter.addEventListener('input', saveState)
+document.addEventListener('toggle', saveState, true)
+`

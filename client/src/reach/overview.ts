@@ -1,0 +1,70 @@
+import type { ReachOverview, ReachOverviewRow, ReachPair } from '../../../server/src/lsp/protocol.ts'
+import { escapeHtml, linkToCommand, REVEAL } from '../page/html.ts'
+
+/** The command that explains a request, with the URI of the file and the request. */
+export const EXPLAIN = 'whichrule.showWhy'
+
+const FILTER_LABEL = 'Filter by workload, namespace or port'
+
+/** A filter, a list for each section, and the sentence about what is denied. */
+export function renderOverview({ sections, denied }: ReachOverview, uri: string): string {
+  const lists = sections.map(({ title, rows }) => {
+    const items = rows.map(row => renderRow(row, uri)).join('\n')
+    return `<section><h2>${escapeHtml(title)}</h2><ul class="rows">${items}</ul></section>`
+  })
+  return `<input id="filter" type="search" placeholder="${FILTER_LABEL}" aria-label="${FILTER_LABEL}">
+<p id="matches" class="notes" role="status"></p>
+${lists.join('\n')}
+<p id="denied">${escapeHtml(denied)}</p>`
+}
+
+/** The sign only repeats the note, so screen readers skip it. */
+function renderRow(row: ReachOverviewRow, uri: string): string {
+  const { type, sign, text, ports, note, names, pairs } = row
+  const signHtml = type === 'allowed' ? '' : `<span class="sign" aria-hidden="true">${escapeHtml(sign)}</span> `
+  const label = signHtml + escapeHtml(text)
+  const [example] = pairs
+  const parts = [
+    pairs.length > 1 ? renderMergedPairs(label, row, uri) : `<div>${label}</div>`,
+    ports === '' ? '' : `<span class="port-list">${escapeHtml(ports)}</span>`,
+    example ? renderExplainLink(example, uri) : '',
+    note === undefined ? '' : `<div class="notes">${escapeHtml(note)}</div>`,
+  ]
+  return `<li class="row" data-names="${escapeHtml([text, ports, ...names].join(' '))}">${parts.join('')}</li>`
+}
+
+function renderMergedPairs(labelHtml: string, { pairs, morePairs }: ReachOverviewRow, uri: string): string {
+  const items = pairs.map(
+    pair => `<li class="pair"><a href="${escapeHtml(linkToPair(pair, uri))}">${escapeHtml(pair.text)}</a></li>`,
+  )
+  const more = morePairs > 0 ? `<li class="notes">and ${morePairs} more. Focus on a workload to see its own.</li>` : ''
+  return `<details><summary>${labelHtml}</summary><ul>${items.join('')}${more}</ul></details>`
+}
+
+function renderExplainLink(pair: ReachPair, uri: string): string {
+  const action = pair.request === undefined ? 'Open' : 'Explain'
+  const label = escapeHtml(`${action} ${pair.text}`)
+  return `<a class="explain" href="${escapeHtml(linkToPair(pair, uri))}" title="${label}" aria-label="${label}">${action}</a>`
+}
+
+const linkToPair = ({ request, place }: ReachPair, uri: string): string =>
+  request === undefined ? linkToCommand(REVEAL, place?.uri, place?.range) : linkToCommand(EXPLAIN, uri, request)
+
+export const OVERVIEW_STYLE = `
+main { max-width: 60em; }
+main [hidden] { display: none; }
+#filter { box-sizing: border-box; width: 100%; padding: 0.35em 0.5em; font: inherit; color: var(--vscode-input-foreground); background: var(--vscode-input-background); border: 1px solid var(--vscode-input-border, var(--vscode-contrastBorder, transparent)); border-radius: 2px; }
+#filter::placeholder { color: var(--vscode-input-placeholderForeground); }
+#filter:focus { outline: 1px solid var(--vscode-focusBorder); }
+#matches:empty { margin: 0; }
+.rows, .rows ul { list-style: none; margin: 0; padding: 0; }
+.row { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: end; gap: 0.15em 0.8em; padding: 0.35em 0; border-top: 1px solid var(--vscode-contrastBorder, var(--vscode-editorWidget-border, transparent)); }
+.row > :first-child { flex: 1 1 11em; min-width: 0; }
+.row > .notes { flex-basis: 100%; }
+.row li { margin: 0.25em 0 0 1.1em; }
+.row a { text-decoration: none; }
+.row a:hover { text-decoration: underline; }
+.sign { font-weight: bold; color: var(--vscode-editorWarning-foreground); }
+.port-list { padding: 0 0.5em; border: 1px solid var(--vscode-contrastBorder, transparent); border-radius: 0.7em; background: var(--vscode-textCodeBlock-background); }
+#denied { margin-top: 1.5em; }
+`

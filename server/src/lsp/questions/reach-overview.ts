@@ -1,0 +1,105 @@
+import type { Reach, ReachAddresses } from '../../api/reach.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import { countInWords, listFirstNames } from '../../base/wording.ts'
+import { parseIp } from '../../kubernetes/ip.ts'
+import { type PeerConnection, type PeerMember, sortPeers } from '../../output/connections/overview/connections.ts'
+import { listPeerTitles } from '../../output/connections/overview/names.ts'
+import { buildOverview, OVERVIEW_SIGNS, type OverviewRow } from '../../output/connections/overview/overview.ts'
+import { formatReachTitle, reachListNotes } from '../../output/connections/picture/notes.ts'
+import { verdictReasonParts } from '../../output/connections/words.ts'
+import { parseConnectionEnd } from '../../request/connection.ts'
+import type { ReachOverview, ReachOverviewRow, ReachPair } from '../protocol.ts'
+
+/** The list that the terminal shows, with the requests that explain its rows. */
+export function toReachOverview(reach: Reach): ReachOverview {
+  const { sections, denied } = buildOverview(reach)
+  const missingRows = sections.reduce((sum, { rows }) => sum + Math.max(rows.length - DISPLAY_LIMITS.entries, 0), 0)
+  return {
+    title: formatReachTitle(reach),
+    sections: sections.map(({ title, rows }) => ({
+      title,
+      rows: rows.slice(0, DISPLAY_LIMITS.entries).map(row => toRow(reach, row)),
+    })),
+    denied: missingRows > 0 ? describeMissingRows(missingRows) : denied,
+    notes: reachListNotes(reach),
+  }
+}
+
+const describeMissingRows = (count: number): string =>
+  `This list leaves out ${countInWords(count, 'row')}. Focus on a namespace or a workload to see the rest.`
+
+function toRow(reach: Reach, { connections, ...row }: OverviewRow): ReachOverviewRow {
+  // A workload and its own pods are a poor example for a row.
+  const ordered = [
+    ...connections.filter(({ from, to }) => from !== to),
+    ...connections.filter(({ from, to }) => from === to),
+  ]
+  const pairs = ordered.slice(0, DISPLAY_LIMITS.rows).map(connection => toPair(reach, connection))
+  return {
+    ...row,
+    sign: OVERVIEW_SIGNS[row.type],
+    names: listPeerTitles(sortPeers(connections.flatMap(({ from, to }) => [from, to]))),
+    pairs,
+    morePairs: connections.length - pairs.length,
+  }
+}
+
+function toPair(reach: Reach, connection: PeerConnection): ReachPair {
+  const { from, to } = connection
+  const text = [from, to].map(peer => listFirstNames(listPeerTitles([peer]))).join(' → ')
+  // Within one peer, the last member is not the source, if there are several.
+  const ends = [from.members[0], from === to ? to.members.at(-1) : to.members[0]]
+  const [source, destination] = ends.map(end => end && nameInRequest(end))
+  if (source && destination) return { text, request: `${source} -> ${destination}` }
+  return { text, ...findDecidingPlace(reach, connection) }
+}
+
+/**
+ * Finds the first rule or policy that the reason names. If it names none, the place is the workload that no policy
+ * selects.
+ */
+function findDecidingPlace(reach: Reach, { from, to, verdict }: PeerConnection): Pick<ReachPair, 'place'> {
+  const rulesAndPolicies = verdictReasonParts(reach, verdict).flatMap(
+    ({ rule = -1, policy = -1 }) => reach.rules[rule] ?? reach.policies[policy] ?? [],
+  )
+  const [deciding] = [...rulesAndPolicies, ...[...from.members, ...to.members].filter(end => 'uri' in end)]
+  return deciding ? { place: { uri: deciding.uri, range: deciding.range } } : {}
+}
+
+/**
+ * Maps components that every cluster has to their names in a request. A list of connections has no id for them, so the
+ * keys have to match their titles there.
+ */
+const CLUSTER_ENDS: ReadonlyMap<string, string> = new Map([
+  ['cluster DNS', 'kube-system/kube-dns'],
+  ['kube-apiserver', 'kube-system/kube-apiserver'],
+])
+
+/**
+ * Returns how a request names one end of a connection. Returns undefined for an end that a request cannot name, such as
+ * the pods of a selector or "*.example.com".
+ */
+function nameInRequest(end: PeerMember): string | undefined {
+  if ('uri' in end) return isValidEnd(end.title) ? end.title : undefined
+  if ('ranges' in end && end.ranges.length > 0) return chooseAddress(end)
+  // An end without addresses can be a host name of a Cilium policy. A dot in its title is taken as the sign of one.
+  const isHostName = 'ranges' in end && end.title.includes('.') && isValidEnd(end.title)
+  return isHostName ? end.title : CLUSTER_ENDS.get(end.title)
+}
+
+const isValidEnd = (text: string): boolean => !('problem' in parseConnectionEnd({ text, offset: 0, quoted: false }))
+
+/** This address is reserved for documentation (RFC 5737), so it represents the internet and is not the address of a pod. */
+const EXAMPLE_ADDRESS = '203.0.113.1'
+
+function chooseAddress({ ranges }: ReachAddresses): string | undefined {
+  const hasExample = ranges.some(range => containsAddress(range, EXAMPLE_ADDRESS))
+  return hasExample ? EXAMPLE_ADDRESS : ranges[0]?.split('-')[0]
+}
+
+function containsAddress(range: string, text: string): boolean {
+  const [first, last = first] = range.split('-').map(bound => parseIp(bound))
+  const address = parseIp(text)
+  if (!first || !last || first.family !== address?.family) return false
+  return first.value <= address.value && address.value <= last.value
+}
