@@ -88,19 +88,15 @@ const PICTURES: Readonly<Record<string, Picture>> = {
       await hoverOverLink(code)
       await addFrame(3)
       await code.page.locator('.xterm-screen').click({ position: IN_LINK, modifiers: ['Control'] })
-      await code.page.locator('.part.panel', { hasText: 'Denied' }).waitFor()
+      await code.answerPage.getByRole('heading', { name: 'Denied' }).waitFor()
       await moveMouseAway(code)
       await addFrame(4)
-      await code.clickViewAction('Allow This')
-      await eventually(async () => {
-        const { placeholder } = await code.input.read()
-        assert.match(placeholder, /^Press Enter to apply/)
-      })
-      await code.page.locator('.multiDiffEntry .line-insert').first().waitFor()
+      await code.answerButton('Allow This').click()
+      await code.answerButton('Apply').waitFor()
       await moveMouseAway(code)
       await addFrame(4)
-      await code.page.keyboard.press('Enter')
-      await code.page.locator('.part.panel', { hasText: 'Allowed' }).waitFor()
+      await code.answerButton('Apply').click()
+      await code.answerPage.getByRole('heading', { name: 'Allowed' }).waitFor()
       await code.goTo(1, 1)
       await addFrame(4)
     },
@@ -133,7 +129,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     height: 556,
     async take(code, addFrame) {
       await explain(code, FORBIDDEN_FOR_OPERATOR)
-      await code.clickTree('Whichrule', 'Marker')
+      await code.clickRule('Marker')
       await moveMouseAway(code)
       await addFrame()
     },
@@ -288,12 +284,7 @@ function createEmptyPolicy(): string {
 
 async function showWhatChanged(code: VsCode): Promise<void> {
   await code.run('Whichrule: Show What Changed')
-  await code.page
-    .frameLocator('iframe.webview.ready')
-    .frameLocator('#active-frame')
-    .locator('.danger')
-    .first()
-    .waitFor()
+  await code.editorPage.locator('.danger').first().waitFor()
   await moveMouseAway(code)
 }
 

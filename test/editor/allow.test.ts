@@ -11,23 +11,23 @@ const folder = fileURLToPath(new URL('allow', import.meta.url))
 const FORBIDDEN =
   'configmaps is forbidden: User "system:serviceaccount:shop:web" cannot list resource "configmaps" in API group "" in the namespace "shop"'
 
-test('a person pastes a 403, allows it in a file that is not open, and undoes that', async () => {
+test('a person pastes a 403, sees its file open, allows it there, and undoes that', async () => {
   await inWindow({ folder, file: 'account.yaml' }, async code => {
     await paste(code, FORBIDDEN)
     await code.screenshot('allow-denied')
 
-    await code.page.getByRole('button', { name: 'Allow This' }).click()
+    await code.answerButton('Allow This').click()
     await seePreview(code)
     await code.screenshot('allow-preview')
     const path = join(code.folder, 'rbac.yaml')
     writeFileSync(path, `# Edited elsewhere.\n${readFileSync(path, 'utf8')}`)
-    await code.page.keyboard.press('Enter')
-    await eventually(async () => assert.match((await code.notifications()).join(), /a file has changed/))
+    await code.answerButton('Apply').waitFor({ state: 'hidden' })
 
-    await code.clickViewAction('Allow This')
+    await code.answerButton('Allow This').click()
     await seePreview(code)
-    await code.page.keyboard.press('Enter')
-    await seeAnswer(code, /Allowed/)
+    await code.answerButton('Apply').click()
+    await seeAnswer(code, /^Allowed with your edit$/)
+    assert.doesNotMatch(JSON.stringify(await code.answer()), /cluster must differ|not be applied/)
     await eventually(async () =>
       assert.match((await code.lines())[9]?.text ?? '', /\[get, list, watch\] # for the settings/),
     )
@@ -40,10 +40,10 @@ test('a person pastes a 403, allows it in a file that is not open, and undoes th
 test('a person allows a request with a new file of an overlay, and logs one at another level', async () => {
   await inWindow({ folder: `${folder}-overlays`, file: 'base/account.yaml' }, async code => {
     await paste(code, FORBIDDEN.replaceAll('shop', 'prod'))
-    await code.clickViewAction('Allow This')
+    await code.answerButton('Allow This').click()
     await seePreview(code)
     await code.screenshot('allow-new-file')
-    await code.page.keyboard.press('Enter')
+    await code.answerButton('Apply').click()
     await seeAnswer(code, /Allowed/)
     await eventually(async () => assert.match((await code.lines())[1]?.text ?? '', /kind: Role/))
     assert.equal(readdirSync(join(code.folder, 'prod')).length, 2)
@@ -55,10 +55,10 @@ test('a person allows a request with a new file of an overlay, and logs one at a
     await eventually(async () => assert.deepEqual((await code.lines())[0]?.squiggles, ['error']))
     await code.applyFix('Request', 'Show why')
     await seeAnswer(code, /Metadata/)
-    await code.clickViewAction('Log This Request at Level...')
+    await code.answerButton('Log at Level...').click()
     await code.input.pick('Request')
     await seePreview(code)
-    await code.page.keyboard.press('Enter')
+    await code.answerButton('Apply').click()
     await seeAnswer(code, /Request/)
   })
 })
@@ -73,12 +73,6 @@ async function paste(code: VsCode, error: string): Promise<void> {
 }
 
 const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
-  eventually(async () => assert.match((await code.tree('Whichrule'))[0]?.label ?? '', verdict))
+  eventually(async () => assert.match((await code.answer())[0]?.label ?? '', verdict))
 
-async function seePreview(code: VsCode): Promise<void> {
-  await eventually(async () => {
-    const { placeholder } = await code.input.read()
-    assert.match(placeholder, /^Press Enter to apply/)
-  })
-  await code.page.locator('.multiDiffEntry .line-insert').first().waitFor()
-}
+const seePreview = (code: VsCode): Promise<void> => code.answerPage.locator('.edit ins').first().waitFor()

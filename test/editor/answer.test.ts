@@ -6,7 +6,7 @@ import { eventually, type VsCode } from './vscode/index.ts'
 
 const folderNamed = (name: string) => fileURLToPath(new URL(name, import.meta.url))
 
-const readLabels = async (code: VsCode): Promise<string[]> => (await code.tree('Whichrule')).map(({ label }) => label)
+const readLabels = async (code: VsCode): Promise<string[]> => (await code.answer()).map(({ label }) => label)
 
 const seeVerdict = (code: VsCode, verdict: string) =>
   eventually(async () => assert.equal((await readLabels(code))[0], verdict))
@@ -26,19 +26,25 @@ test('an answer starts at the rule that decides, and a folded row has the others
   await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml', size }, async code => {
     await ask(code, 'delete pods -n shop --as shop/web')
     const reason = 'Rule 4 of Role shop/web lacks "delete" in its verbs.'
-    await eventually(async () =>
-      assert.deepEqual(await readLabels(code), [
-        'Denied',
-        reason,
-        'RoleBinding shop/web',
-        'Role shop/web',
-        'rule 4',
-        '3 other rules',
-      ]),
-    )
+    await eventually(async () => assert.deepEqual(await readLabels(code), ['Denied', reason]))
     await code.screenshot('answer-decides')
-    await code.toggleTree('Whichrule', '3 other rules')
-    await eventually(async () => assert.ok((await readLabels(code)).includes('rule 1')))
+    const readRules = async () => (await code.rules()).map(({ label }) => label)
+    assert.deepEqual(await readRules(), ['RoleBinding shop/web', 'Role shop/web', 'rule 4', '3 other rules'])
+    await code.toggleRule('3 other rules')
+    await eventually(async () => assert.ok((await readRules()).includes('rule 1')))
+
+    await code.goTo(1, 1)
+    await code.type('#\n')
+    const [, { description: place = '' } = {}] = await code.answer()
+    await code.type('#\n')
+    await eventually(async () => assert.notEqual((await code.answer())[1]?.description, place))
+    assert.ok(await code.answerPage.getByRole('link', { name: 'rule 1' }).isVisible(), 'It stays unfolded.')
+
+    await code.run('View: Move Panel Right')
+    await code.answerButton('Allow This').click()
+    await code.answerButton('Apply').waitFor()
+    await code.screenshot('answer-narrow')
+    assert.ok(await code.answerPage.locator('html').evaluate(html => html.scrollWidth <= html.clientWidth))
   })
 })
 
@@ -47,18 +53,20 @@ test('a person clicks a suggested name, looks at two edits, and follows a lens t
     await ask(code, 'delete pods web-0 -n shop --as shop/wbe')
     await seeVerdict(code, 'Depends')
     await code.screenshot('answer-suggestion')
-    await code.clickTree('Whichrule', 'Ask for shop/web')
+    await code.answerButton('Ask for shop/web').click()
     await seeVerdict(code, 'Denied')
 
-    await code.page.getByRole('button', { name: 'Allow This' }).click()
+    await code.answerButton('Allow This').click()
+    const edits = code.answerPage.locator('.edit')
+    await edits.first().getByText('[get, list, delete]').waitFor()
+    assert.equal(await edits.count(), 3)
+    await edits.nth(1).locator('summary').press('Enter')
+    await edits.nth(1).getByRole('button', { name: 'Open Diff' }).press('Enter')
     const preview = code.page.locator('.multiDiffEntry').first()
-    await eventually(async () => assert.match((await preview.allInnerTexts()).join(), /\[get,\slist,\sdelete\]/))
-    await eventually(async () => assert.equal((await code.input.read()).rows.length, 3))
-    await code.page.keyboard.press('ArrowDown')
     await eventually(async () => assert.match((await preview.allInnerTexts()).join(), /resourceNames/))
     await code.screenshot('answer-second-edit')
-    await code.page.keyboard.press('Enter')
-    await seeVerdict(code, 'Allowed')
+    await edits.nth(1).getByRole('button', { name: 'Apply' }).press('Space')
+    await seeVerdict(code, 'Allowed with your edit')
     assert.match(await code.save('rbac.yaml'), /resourceNames: \[web-0\]/)
 
     await code.goTo(1, 1)
@@ -72,7 +80,7 @@ test('a person clicks the value that switches a policy on', async () => {
     await code.open('shop/templates/workloads.yaml')
     await ask(code, 'shop-web -> shop-db 80')
     await seeVerdict(code, 'Allowed')
-    await code.clickTree('Whichrule', 'Ask with networkPolicy.enabled=true')
+    await code.answerButton('Ask with networkPolicy.enabled=true').click()
     await seeVerdict(code, 'Denied')
     await eventually(async () => assert.ok((await code.status()).includes('shop + networkPolicy.enabled=true')))
     await code.screenshot('answer-switched-on')

@@ -8,7 +8,7 @@ const folder = fileURLToPath(new URL('audit-logs', import.meta.url))
 
 test('a user reads an audit log from the coverage page', async () => {
   await inWindow({ folder, file: 'policy.yaml' }, async code => {
-    const page = code.page.frameLocator('iframe.webview.ready').frameLocator('#active-frame')
+    const page = code.editorPage
     await code.run('Whichrule: Show Audit Coverage')
     await page.locator('summary').first().click()
     await page.getByText('create pods/exec web-0 -n shop --as alice: logs metadata').waitFor()

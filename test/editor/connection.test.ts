@@ -6,7 +6,6 @@ import { inWindow } from './in-window.ts'
 import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('connections', import.meta.url))
-const view = 'Whichrule'
 const TALL = { width: 1280, height: 1000, scale: 1 }
 const gateway = 'policies/gateway.yaml'
 
@@ -57,7 +56,9 @@ const notes = async (code: VsCode): Promise<string[]> =>
   (await code.lines()).flatMap(({ line, decorations }) => decorations.map(text => `${line} ${text}`))
 
 const rows = async (code: VsCode): Promise<string[]> =>
-  (await code.tree(view)).map(({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`)
+  [...(await code.answer()), ...(await code.rules())].map(
+    ({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`,
+  )
 
 async function askFromLens(code: VsCode): Promise<void> {
   await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Selects web']))
@@ -83,14 +84,14 @@ async function readTree(code: VsCode): Promise<void> {
       '  db/from-shop | no rule allows it  from-shop.yaml',
     ])
   })
-  assert.deepEqual(await notes(code), [], 'The open policy is for egress, which does not decide.')
+  await code.page.locator('.tab.active', { hasText: 'from-shop.yaml' }).waitFor()
   await code.screenshot('connection')
 }
 
 /** The answer is drawn into every text that it speaks of. */
 async function followIntoAnotherFile(code: VsCode): Promise<void> {
   await eventually(async () => {
-    await code.clickTree(view, /^rule 2/, 'TCP 5433')
+    await code.clickRule('rule 2', 'TCP 5433')
     assert.ok((await code.status()).some(text => text.startsWith('Ln 28, ')))
   })
   await eventually(async () =>

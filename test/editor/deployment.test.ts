@@ -15,7 +15,7 @@ const shows = (code: VsCode, text: string) =>
   eventually(async () => assert.equal((await statusOf(code).allInnerTexts()).join().trim(), text))
 
 const says = (code: VsCode, verdict: RegExp) =>
-  eventually(async () => assert.match((await code.tree('Whichrule'))[0]?.label ?? '', verdict))
+  eventually(async () => assert.match((await code.answer())[0]?.label ?? '', verdict))
 
 async function choose(code: VsCode, label: string): Promise<void> {
   await code.input.openBy(() => statusOf(code).click())

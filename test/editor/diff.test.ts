@@ -12,7 +12,7 @@ const AUTHOR = ['-c', 'user.name=test', '-c', 'user.email=test@example.com', '-c
 
 const git = (cwd: string, ...words: string[]) => execFileSync('git', [...AUTHOR, ...words], { cwd })
 
-const page = (code: VsCode) => code.page.frameLocator('iframe.webview.ready').frameLocator('#active-frame')
+const page = (code: VsCode) => code.editorPage
 
 const seeTotals = (code: VsCode, totals: string) =>
   eventually(async () => assert.equal(await page(code).locator('h1').textContent({ timeout: 2_000 }), totals))

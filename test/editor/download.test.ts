@@ -8,7 +8,7 @@ import { eventually, startVsCode, type VsCode, withWindow } from './vscode/index
 const FIXTURE = fileURLToPath(new URL('remote-chart', import.meta.url))
 const BUTTON = 'Download Remote Charts'
 
-const labelsOf = async (code: VsCode): Promise<string[]> => (await code.tree('Whichrule')).map(({ label }) => label)
+const labelsOf = async (code: VsCode): Promise<string[]> => (await code.answer()).map(({ label }) => label)
 
 test('a person gets Depends, downloads the chart, and follows the verdict into its read-only template', async () => {
   // The language server inherits its environment from VS Code, so this test starts its own.
@@ -35,15 +35,15 @@ async function askWithoutChart(code: VsCode): Promise<void> {
   await code.input.openBy(() => code.clickLens('Explain match'))
   await code.input.answer('list pods -n shop --as shop/kiln')
   await eventually(async () => assert.equal((await labelsOf(code))[0], 'Depends'))
-  assert((await labelsOf(code)).includes(BUTTON))
-  assert.doesNotMatch(JSON.stringify(await code.tree('Whichrule')), /whichrule download/)
+  assert(await code.answerButton(BUTTON).isVisible())
+  assert.doesNotMatch(JSON.stringify(await code.answer()), /whichrule download/)
   await code.screenshot('download-button')
 }
 
-const pageOf = (code: VsCode) => code.page.frameLocator('iframe.webview').frameLocator('#active-frame')
+const pageOf = (code: VsCode) => code.editorPage
 
 async function download(code: VsCode): Promise<void> {
-  await code.clickTree('Whichrule', BUTTON)
+  await code.answerButton(BUTTON).click()
   await eventually(async () => {
     const { placeholder, rows } = await code.input.read()
     assert.equal(placeholder, 'Press Enter to download from charts.example.com')
@@ -52,7 +52,7 @@ async function download(code: VsCode): Promise<void> {
   await code.screenshot('download-list')
   await code.page.keyboard.press('Enter')
   await eventually(async () => assert.match((await labelsOf(code))[0] ?? '', /^Allowed/))
-  assert(!(await labelsOf(code)).includes(BUTTON))
+  assert(!(await code.answerButton(BUTTON).isVisible()))
   await eventually(async () =>
     assert.deepEqual(await code.notifications(), ['Downloaded https://charts.example.com/kiln 1.2.0.']),
   )
@@ -61,7 +61,7 @@ async function download(code: VsCode): Promise<void> {
 }
 
 async function openTemplate(code: VsCode): Promise<void> {
-  await code.clickTree('Whichrule', 'rule 1', 'allows list on pods')
+  await code.clickRule('rule 1', 'allows list on pods')
   await eventually(async () => assert((await code.status()).includes('Ln 14, Col 3')))
   await code.click('wacth')
   await code.type('x')

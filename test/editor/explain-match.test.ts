@@ -5,7 +5,6 @@ import { inWindow } from './in-window.ts'
 import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('workspace', import.meta.url))
-const view = 'Whichrule'
 const command = 'Whichrule: Explain Match...'
 
 test('a person asks which rule matches, and sees why the others do not', async () => {
@@ -34,7 +33,9 @@ const notesAre = (code: VsCode, wanted: readonly string[]): Promise<void> =>
   eventually(async () => assert.deepEqual(await notes(code), wanted))
 
 const rows = async (code: VsCode): Promise<string[]> =>
-  (await code.tree(view)).map(({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`)
+  [...(await code.answer()), ...(await code.rules())].map(
+    ({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`,
+  )
 
 async function answerInComment(code: VsCode): Promise<void> {
   await eventually(async () => {
@@ -77,7 +78,7 @@ async function readTree(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.deepEqual(await rows(code), [
       'Logged at level Metadata | get secrets db in shop · alice',
-      'Rule 3 is the first of 4 that matches. | ',
+      'Rule 3 is the first of 4 that matches. | policy.yaml:15',
       'rule 3 | Metadata',
       '  resources | secrets (core)',
       '  writes | ResponseComplete; no bodies',
@@ -86,14 +87,14 @@ async function readTree(code: VsCode): Promise<void> {
   )
   await code.screenshot('explained')
   await reveals(code, 'resources', 'Ln 18, Col 30 (9 selected)')
-  await code.toggleTree(view, '2 other rules')
+  await code.toggleRule('2 other rules')
   await reveals(code, 'rule 2', 'Ln 13, ')
 }
 
 /** A click on a row of the tree puts the cursor to the condition. */
 async function reveals(code: VsCode, row: string, place: string): Promise<void> {
   await eventually(async () => {
-    await code.clickTree(view, row)
+    await code.clickRule(row)
     const status = await code.status()
     assert.ok(
       status.some(text => text.startsWith(place)),
@@ -121,7 +122,7 @@ async function followEdits(code: VsCode): Promise<void> {
 async function dismiss(code: VsCode): Promise<void> {
   await code.clickViewAction('Clear Explanation')
   await notesAre(code, [])
-  await eventually(async () => assert.deepEqual(await rows(code), []))
+  await code.answerButton('Explain Match').waitFor()
 }
 
 async function askFromLens(code: VsCode): Promise<void> {
@@ -137,7 +138,7 @@ async function askFromLens(code: VsCode): Promise<void> {
   await code.input.answer('kubectl exec web-0 -n shop')
   await eventually(async () =>
     assert.deepEqual(
-      (await code.tree(view)).filter(({ label }) => label.startsWith('get ')).map(({ label }) => label),
+      (await code.rules()).filter(({ label }) => label.startsWith('get ')).map(({ label }) => label),
       ['get pods web-0 in shop · someone', 'get pods/exec web-0 in shop · someone'],
     ),
   )
@@ -160,7 +161,7 @@ async function keepAnswer(code: VsCode): Promise<void> {
   await code.open('configmap.yaml')
   await eventually(async () => assert.equal((await code.lenses()).length, 2))
   await code.screenshot('kept')
-  await code.clickTree(view, 'Ask for jun as the sender')
+  await code.answerButton('Ask for jun as the sender').click()
   await eventually(async () => assert.match(await headline(), /^Logged at level Metadata .* · jun.*\nRule 3 /))
   await notesAre(code, [])
 }

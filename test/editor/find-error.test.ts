@@ -109,7 +109,7 @@ const followLink = (code: VsCode): Promise<void> =>
   code.page.locator('.xterm-screen').click({ position: IN_LINK, modifiers: ['Control'] })
 
 async function readVerdict(code: VsCode): Promise<string> {
-  const [verdict] = await code.tree('Whichrule')
+  const [verdict] = await code.answer()
   return `${verdict?.label} ${verdict?.description}`
 }
 
@@ -117,11 +117,4 @@ const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
   eventually(async () => assert.match(await readVerdict(code), verdict))
 
 const seePage = (code: VsCode, text: string): Promise<void> =>
-  eventually(() =>
-    code.page
-      .frameLocator('iframe.webview.ready')
-      .frameLocator('#active-frame')
-      .getByText(text)
-      .first()
-      .waitFor({ timeout: 2_000 }),
-  )
+  eventually(() => code.editorPage.getByText(text).first().waitFor({ timeout: 2_000 }))

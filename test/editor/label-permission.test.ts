@@ -8,7 +8,6 @@ import { eventually, type VsCode } from './vscode/index.ts'
 const folder = fileURLToPath(new URL('label-permission', import.meta.url))
 const role = 'roles/app-intent.yaml'
 const request = 'create mwan3rules.batch.sdewan.akraino.org video -n edge --as ines'
-const view = 'Whichrule'
 const TALL = { width: 1280, height: 1500, scale: 1 }
 
 test('a user fixes a label permission, and sees that the webhook now allows what it denied', async () => {
@@ -24,7 +23,9 @@ const notes = async (code: VsCode): Promise<string[]> =>
   (await code.lines()).flatMap(({ line, decorations }) => decorations.map(text => `${line} ${text}`))
 
 const rows = async (code: VsCode): Promise<string[]> =>
-  (await code.tree(view)).map(({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`)
+  [...(await code.answer()), ...(await code.rules())].map(
+    ({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`,
+  )
 
 /** The comma in the JSON in the block scalar, and nothing else. */
 async function seeWhatIsBroken(code: VsCode): Promise<void> {
@@ -40,7 +41,7 @@ async function askWhy(code: VsCode): Promise<void> {
   await eventually(async () => {
     const [verdict = '', reason, ...steps] = await rows(code)
     assert.match(verdict, /^Denied/)
-    assert.equal(reason, 'RBAC allows it, but the webhook denies bucket app-intent. | ')
+    assert.match(reason ?? '', /^RBAC allows it, but the webhook denies bucket app-intent\. \| app-intent\.yaml:/)
     assert.ok(steps.includes(`Webhook | ${DENIED}`), steps.join('\n'))
   })
   await eventually(async () => assert.deepEqual(await notes(code), ['8 ✗ not valid']))

@@ -6,7 +6,6 @@ import { inWindow } from './in-window.ts'
 import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('mounts', import.meta.url))
-const view = 'Whichrule'
 const size = { width: 1280, height: 1100, scale: 1 }
 
 test('a user is warned about two steps at once, fixes a typo and previews a mount', async () => {
@@ -42,7 +41,9 @@ async function preview(code: VsCode): Promise<void> {
   await code.screenshot('mount-ask')
   await code.input.answer('mount shop/web volume creds')
   await eventually(async () => {
-    const rows = (await code.tree(view)).map(({ label, description }) => `${label} | ${description}`)
+    const rows = [...(await code.answer()), ...(await code.rules())].map(
+      ({ label, description }) => `${label} | ${description}`,
+    )
     assert.match(rows.join('\n'), /^Mounted .*\nvault\.csi\.example\.com gets tokens for vault in secrets/)
     assert.ok(
       rows.some(row => row.startsWith('csi.storage.k8s.io/pod.name | web')),

@@ -25,10 +25,10 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
     await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
     await code.page.keyboard.press('Enter')
     await seeAnswer(code, /Denied/)
-    await code.clickTree('Whichrule', 'rule 4', 'near miss')
+    await code.clickRule('rule 4', 'near miss')
     await eventually(async () => assert.match((await code.status()).join(), /YAML/))
     await code.page.keyboard.press('End')
-    await code.clickTree('Whichrule', 'Marker')
+    await code.clickRule('Marker')
     await eventually(async () => assert.match((await code.status()).join(), /Ln 11,/))
     await code.screenshot('operator-denied')
     await code.page.keyboard.press('Home')
@@ -66,13 +66,9 @@ const seeProblems = (code: VsCode, expected: RegExp): Promise<void> =>
   eventually(async () => assert.match((await code.problems()).join(), expected))
 
 const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
-  eventually(async () => assert.match((await code.tree('Whichrule'))[0]?.label ?? '', verdict))
+  eventually(async () => assert.match((await code.answer())[0]?.label ?? '', verdict))
 
 async function allow(code: VsCode): Promise<void> {
-  await code.clickViewAction('Allow This')
-  await eventually(async () => {
-    const { placeholder } = await code.input.read()
-    assert.match(placeholder, /^Press Enter to apply/)
-  })
-  await code.page.keyboard.press('Enter')
+  await code.answerButton('Allow This').click()
+  await code.answerButton('Apply').click()
 }

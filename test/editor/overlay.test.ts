@@ -35,4 +35,4 @@ test('a user chooses an overlay, and answers follow unsaved edits', { retry: 1 }
 
 const item = ({ page }: VsCode) => page.locator('[id$="whichrule.deployment"] a').first()
 const status = async (code: VsCode) => (await item(code).textContent())?.trim()
-const verdict = async (code: VsCode) => (await code.tree('Whichrule'))[0]?.label ?? ''
+const verdict = async (code: VsCode) => (await code.answer())[0]?.label ?? ''

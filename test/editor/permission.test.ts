@@ -71,7 +71,7 @@ async function followRule(code: VsCode): Promise<void> {
 }
 
 /** The page that the extension shows, in the frames around it. */
-const page = (code: VsCode) => code.page.frameLocator('iframe.webview.ready').frameLocator('#active-frame')
+const page = (code: VsCode) => code.editorPage
 
 const rows = async (code: VsCode): Promise<string[]> => {
   const found = await page(code).locator('tbody tr').all()

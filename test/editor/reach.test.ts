@@ -24,11 +24,11 @@ test('a user reads the connections of twelve workloads, asks about two of them, 
 })
 
 /** The page that the extension shows, in the frames around it. */
-const page = (code: VsCode) => code.page.frameLocator('iframe.webview.ready').frameLocator('#active-frame')
+const page = (code: VsCode) => code.editorPage
 
 const expectAnswer = (code: VsCode, answer: RegExp) =>
   eventually(async () => {
-    const [verdict] = await code.tree('Whichrule')
+    const [verdict] = await code.answer()
     assert.match(`${verdict?.label} ${verdict?.description}`, answer)
   })
 

@@ -53,16 +53,14 @@ async function pasteError(code: VsCode): Promise<void> {
 
 /** If there are several edits, it takes the first. */
 async function allow(code: VsCode): Promise<void> {
-  await eventually(async () => {
-    if (await code.page.locator('.quick-input-widget:visible').count()) await code.page.keyboard.press('Enter')
-    assert.match(await readAnswer(code), /^Allowed/)
-  })
+  await code.answerButton('Apply').click()
+  await seeAnswer(code, /^Allowed/)
 }
 
 async function seeChange(code: VsCode): Promise<void> {
   // The first webview is the picture of the step.
   const totals = code.page
-    .locator('iframe.webview.ready')
+    .locator('iframe.webview.ready:not([src*="purpose=webviewView"])')
     .last()
     .contentFrame()
     .frameLocator('#active-frame')
@@ -79,7 +77,7 @@ async function askChart(code: VsCode): Promise<void> {
 }
 
 const readAnswer = async (code: VsCode): Promise<string> =>
-  (await code.tree('Whichrule')).map(({ label, description }) => `${label} ${description}`).join('\n')
+  (await code.answer()).map(({ label, description }) => `${label} ${description}`).join('\n')
 
 const seeAnswer = (code: VsCode, answer: RegExp): Promise<void> =>
   eventually(async () => assert.match(await readAnswer(code), answer))

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { buildAnswerContent } from '../../client/src/explain/content.ts'
 import { toExplainedState } from '../../client/src/explain/explained.ts'
-import { buildExplainTreeRows, type TreeRow } from '../../client/src/explain/nodes.ts'
 import { ExplainRequest, QuestionsRequest, RequestCompletionsRequest } from '../../server/src/lsp/protocol.ts'
 import { inFile, openShop, type ShopFile } from './shop.ts'
 
@@ -60,44 +60,44 @@ test('The start of a verb is continued', async () => {
 async function ask(file: ShopFile, request: string) {
   const { connection } = await openShop()
   const said = await connection.sendRequest(ExplainRequest, { ...inFile(file), request })
-  return buildExplainTreeRows(toExplainedState({ ...inFile(file).textDocument, request }, said))
+  const content = buildAnswerContent(toExplainedState({ ...inFile(file).textDocument, request }, said))
+  assert('verdicts' in content && content.verdicts[0])
+  const followUps = content.followUps.flatMap(followUp => ('request' in followUp ? followUp.request : []))
+  return { ...content.verdicts[0], verdictCount: content.verdicts.length, followUps }
 }
 
-test('The first row says what was decided, and the next one by what', async () => {
-  const [verdict, reason] = await ask('people', 'get pods a -n shop --as jun')
-  assert.equal(`${verdict?.label} ${verdict?.description}`, 'Allowed get pods a in shop · jun')
-  assert.match(reason?.label ?? '', /Role shop\/writer/)
+test('The headline says what was decided, and the cause by what', async () => {
+  const { headline, about, causes } = await ask('people', 'get pods a -n shop --as jun')
+  assert.equal(`${headline} ${about}`, 'Allowed get pods a in shop · jun')
+  assert.match(causes[0]?.sentence ?? '', /Role shop\/writer/)
 })
 
 test('RBAC is not shown below an audit question, and does not choose the request that is shown', async () => {
-  const verdicts = (await ask('audit', 'kubectl logs cart -n shop')).filter(({ icon }) => icon.startsWith('verdict'))
+  const { headline, about, verdictCount } = await ask('audit', 'kubectl logs cart -n shop')
   assert.deepEqual(
-    verdicts.map(({ label, description, open }) => `${label}: ${description?.split(' in ')[0]}, ${open}`),
-    ['Logged at level Metadata: get pods/log cart, false'],
+    [headline, about.split(' in ')[0], verdictCount],
+    ['Logged at level Metadata', 'get pods/log cart', 1],
   )
 })
 
-const followUpRequests = (rows: readonly TreeRow[]): string[] =>
-  rows.flatMap(({ followUp }) => (followUp && 'request' in followUp ? followUp.request : []))
-
-test('The answer says that --as impersonates, and a row asks for the other meaning', async () => {
-  const rows = await ask('audit', 'kubectl logs cart -n shop --as jun')
-  assert.match(rows.map(({ spoken }) => spoken).join(), /Audit sees the sender, not jun/)
-  assert.equal(followUpRequests(rows)[0], 'get pods/log cart -n shop --as jun')
+test('The answer says that --as impersonates, and a button asks for the other meaning', async () => {
+  const { remarks, followUps } = await ask('audit', 'kubectl logs cart -n shop --as jun')
+  assert.match(remarks.join(), /Audit sees the sender, not jun/)
+  assert.equal(followUps[0], 'get pods/log cart -n shop --as jun')
 })
 
-test('If the answer depends on the bucket, a row asks for each one', async () => {
-  const [basic, video] = followUpRequests(await ask('role', UPDATE.replace(' wan ', ' lan ')))
-  assert.equal((await ask('role', basic ?? ''))[0]?.label, 'Denied')
-  assert.equal((await ask('role', video ?? ''))[0]?.label, 'Allowed')
+test('If the answer depends on the bucket, a button asks for each one', async () => {
+  const [basic, video] = (await ask('role', UPDATE.replace(' wan ', ' lan '))).followUps
+  assert.equal((await ask('role', basic ?? '')).headline, 'Denied')
+  assert.equal((await ask('role', video ?? '')).headline, 'Allowed')
 })
 
 test.each([
   ['role', 'get pods -n shop --as shop/bilder', `get pods -n shop --as ${BUILDER}`],
   ['cart', 'shop/cart -> shop/ordres 8082', 'shop/cart → shop/orders TCP 8082'],
-] as const)('In %s.yaml, a row after "%s" asks with the name that was meant', async (file, request, meant) => {
-  assert.deepEqual(followUpRequests(await ask(file, request)), [meant])
-  assert.match((await ask(file, meant))[0]?.label ?? '', /^(?:Allowed|Denied)$/)
+] as const)('In %s.yaml, a button after "%s" asks with the name that was meant', async (file, request, meant) => {
+  assert.deepEqual((await ask(file, request)).followUps, [meant])
+  assert.match((await ask(file, meant)).headline, /^(?:Allowed|Denied)$/)
 })
 
 const NEAR: [file: ShopFile, request: string, isNear: boolean][] = [
@@ -110,9 +110,6 @@ const NEAR: [file: ShopFile, request: string, isNear: boolean][] = [
 ]
 for (const [file, request, isNear] of NEAR)
   test(`"${request}" is ${isNear ? 'a' : 'not a'} near miss in ${file}.yaml`, async () => {
-    const rows = await ask(file, `${request} a -n shop --as jun`)
-    assert.equal(
-      JSON.stringify(rows.filter(({ icon }) => !icon.startsWith('verdict'))).includes('almost matches'),
-      isNear,
-    )
+    const { rows } = await ask(file, `${request} a -n shop --as jun`)
+    assert.equal(JSON.stringify(rows).includes('"sign":"near"'), isNear)
   })

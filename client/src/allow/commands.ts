@@ -4,33 +4,63 @@ import type { AllowResult } from '../../../server/src/lsp/protocol.ts'
 import { applyEditsInWorkspace } from '../apply-files.ts'
 import type { ExplainedRequest } from '../explain/explained.ts'
 import type { ExplainSession } from '../explain/session.ts'
-import { notify, showProgress } from '../notifications.ts'
+import { showProgress } from '../notifications.ts'
 import type { Server } from '../server.ts'
+import type { EditOffers } from './offers.ts'
+import { EDIT_COMMANDS, type Edit } from './page.ts'
 import { createEditPreview } from './preview.ts'
 
 /** "Allow This" and "Log This Request at Level...", for the current answer or for an expectation. */
-export function registerAllowCommands(context: ExtensionContext, server: Server, session: ExplainSession): void {
-  const chooseEdit = createEditPreview(context)
+export function registerAllowCommands(
+  context: ExtensionContext,
+  server: Server,
+  { session, offers, show }: Answering,
+): void {
+  const preview = createEditPreview(context)
 
-  async function edit({ uri, request, document }: ExplainedRequest, level?: string): Promise<void> {
+  async function offerEdits(level?: string): Promise<void> {
+    if (!session.current) return
+    const { uri, request, document } = session.current
     const result = await showProgress(ProgressLocation.Notification, l10n.t('Looking for an edit'), token =>
       server.ask<AllowResult>('whichrule/allow', { textDocument: { uri }, request, document, level }, token),
     )
-    if (result?.reason) notify('warning', result.reason)
-    const chosen = await chooseEdit(result?.edits ?? [])
-    if (!chosen) return
-    const { files, objects: content } = chosen
+    if (session.current?.request === request) offers.set(result ?? undefined)
+  }
+
+  async function apply({ files, objects: content }: Edit): Promise<void> {
+    await preview.close()
+    offers.set(undefined)
     if (files.length > 0 && !(await applyEditsInWorkspace(files))) return
     if (content === undefined) return
     await window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content }))
   }
 
+  const withEdit = (run: (edit: Edit) => Promise<void>) => async (index: number) => {
+    const edit = offers.current?.edits[index]
+    if (edit) await run(edit)
+  }
+
   context.subscriptions.push(
-    commands.registerCommand('whichrule.allow', () => session.current && edit(session.current)),
+    commands.registerCommand('whichrule.allow', () => offerEdits()),
     commands.registerCommand('whichrule.logAtLevel', async () => {
       const level = await window.showQuickPick(AUDIT_LEVELS, { title: l10n.t('Log This Request at Level') })
-      if (level && session.current) await edit(session.current, level)
+      if (level) await offerEdits(level)
     }),
-    commands.registerCommand('whichrule.meetExpectation', edit),
+    commands.registerCommand('whichrule.meetExpectation', async (question: ExplainedRequest, level?: string) => {
+      await show(question)
+      await offerEdits(level)
+    }),
+    commands.registerCommand(EDIT_COMMANDS.apply, withEdit(apply)),
+    commands.registerCommand(EDIT_COMMANDS.openDiff, withEdit(preview.open)),
+    commands.registerCommand(EDIT_COMMANDS.cancel, async () => {
+      offers.set(undefined)
+      await preview.close()
+    }),
   )
+}
+
+interface Answering {
+  session: ExplainSession
+  offers: EditOffers
+  show(question: ExplainedRequest): Promise<void>
 }

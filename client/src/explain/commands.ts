@@ -9,30 +9,31 @@ import {
   WorkspaceEdit,
   workspace,
 } from 'vscode'
-import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
 import { registerAllowCommands } from '../allow/commands.ts'
+import { createEditOffers } from '../allow/offers.ts'
 import { notify } from '../notifications.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
 import { completeSteps } from '../walkthrough/steps.ts'
 import { createRequestPrompt, findExplainTargetAtCursor } from './asking.ts'
+import type { FollowUp } from './content.ts'
 import { registerExplainDecorations } from './decorate.ts'
-import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
+import { canAllow, canLog, type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
 import { offerExplainingText } from './from-text.ts'
-import type { TreeRow } from './nodes.ts'
 import { formatPinComment } from './pin.ts'
 import { revealDecidingRule, revealRange } from './reveal.ts'
 import { createExplainSession, type ExplainSession } from './session.ts'
-import { createExplainView } from './view.ts'
+import { createExplainView, type ExplainView } from './view.ts'
 
 /** "Explain Match": its commands, its view, and the notes in the editor. */
 export function registerExplainCommands(context: ExtensionContext, server: Server, policies: Policies): void {
   const session = createExplainSession(context, server, policies)
   registerExplainDecorations(context, session)
-  registerAllowCommands(context, server, session)
-  const show = createShowing(context, server, session)
+  const offers = createEditOffers(context, session)
+  const show = createShowing(createExplainView(context, session, offers, server.canDownload), session)
+  registerAllowCommands(context, server, { session, offers, show })
   const ask = createRequestPrompt(context, server, show)
   offerExplainingText(context, server, { show, ask })
   const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
@@ -43,7 +44,7 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
       const about = await findExplainTargetAtCursor(server, of, at)
       if (about) await ask(about, typeof start === 'string' ? start : '')
     }),
-    registerCommand('whichrule.followUp', async (followUp: NonNullable<TreeRow['followUp']>) => {
+    registerCommand('whichrule.followUp', async (followUp: FollowUp) => {
       if (!session.current) return
       const { uri, kind, document, request } = session.current
       if ('deployment' in followUp)
@@ -65,22 +66,18 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
       'whichrule.pinRequest',
       withCurrent(current => pin(current, server)),
     ),
+    registerCommand('whichrule.chooseRequest', (answer: number) => session.choose(answer)),
     registerCommand('whichrule.dismiss', () => session.dismiss()),
     registerCommand('whichrule.reveal', (uri: string, place: Range) => revealRange(String(server.uriOf(uri)), place)),
   )
 }
 
 /** Explains a request in the view and in the editor. */
-function createShowing(
-  context: ExtensionContext,
-  server: Server,
-  session: ExplainSession,
-): (question: ExplainedRequest) => Promise<void> {
-  const view = createExplainView(context, session, server.canDownload)
+function createShowing(view: ExplainView, session: ExplainSession): (question: ExplainedRequest) => Promise<void> {
   return async question => {
     await session.ask(question)
     await view.show()
-    if (session.current) revealDecidingRule(visibleExplanations(session.current))
+    if (session.current) await revealDecidingRule(visibleExplanations(session.current))
   }
 }
 
@@ -88,13 +85,9 @@ function setContexts(explained: Explained | undefined): void {
   const language = workspace.textDocuments.find(({ uri }) => uri.toString() === explained?.uri)?.languageId
   commands.executeCommand('setContext', 'whichrule.explaining', explained !== undefined)
   commands.executeCommand('setContext', 'whichrule.canPin', language === 'yaml' || language === 'helm')
-  const shown = explained ? visibleExplanations(explained) : []
-  const isOpen = ({ outcome }: Explanation) =>
-    'level' in outcome || ('allowed' in outcome ? outcome.allowed : outcome.published) === true
-  commands.executeCommand('setContext', 'whichrule.canAllow', !shown.every(isOpen))
-  const isAudit = shown.some(({ kind }) => kind === 'audit-policy')
-  commands.executeCommand('setContext', 'whichrule.canLog', isAudit)
-  if (explained) completeSteps(explained.request, shown)
+  commands.executeCommand('setContext', 'whichrule.canAllow', explained !== undefined && canAllow(explained))
+  commands.executeCommand('setContext', 'whichrule.canLog', explained !== undefined && canLog(explained))
+  if (explained) completeSteps(explained.request, visibleExplanations(explained))
 }
 
 /** Writes the request above the policy that was asked, or above the file's first policy if all were asked. */

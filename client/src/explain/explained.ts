@@ -16,6 +16,8 @@ export type Answered = Answers['answers'][number]
 export interface Explained extends ExplainedRequest {
   /** `chosen`: the index of the answer that is shown in the editor. */
   result: { problem: string } | (Omit<Answers, 'request'> & { chosen: number })
+  /** It was denied when the user began to edit. */
+  isAllowedByEdit?: boolean
 }
 
 /** The server's answer, ready to show. The selected answer stays selected while the request and the number of answers are the same. */
@@ -39,6 +41,19 @@ function chosenOf({ answers, deciding }: Answers, before: Explained | undefined)
 /** The explanations that are shown in the editors. */
 export const visibleExplanations = ({ result }: Explained): readonly Explanation[] =>
   'problem' in result ? [] : (result.answers[result.chosen]?.explanations ?? [])
+
+/** The word of the verdict that decides; undefined if there is no answer. */
+export const decidingWord = ({ result }: Explained): Explanation['word'] | undefined =>
+  'problem' in result ? undefined : result.answers[result.deciding]?.explanations[0]?.word
+
+/** Whether an edit could allow the request. */
+export const canAllow = (explained: Explained): boolean => !visibleExplanations(explained).every(isOpen)
+
+const isOpen = ({ outcome }: Explanation): boolean =>
+  'level' in outcome || ('allowed' in outcome ? outcome.allowed : outcome.published) === true
+
+export const canLog = (explained: Explained): boolean =>
+  visibleExplanations(explained).some(({ kind }) => kind === 'audit-policy')
 
 /** Rewrites every URI, because the server may encode URIs differently than the editor. */
 export function rewriteAnswerUris(said: Answers, rewritten: (uri: string) => string): Answers {

@@ -1,15 +1,15 @@
 import { Range, Selection, TabInputWebview, TextEditorRevealType, Uri, ViewColumn, window, workspace } from 'vscode'
-import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
+import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { Range as PlainRange } from '../../../server/src/api/text.ts'
 import { findDecidingSteps } from './marks.ts'
 
-/** Scrolls to the rule or line that decides, in the editors that show its file. The cursor does not move. */
-export function revealDecidingRule(explanations: readonly Explanation[]): void {
-  const editorOf = ({ uri }: TraceStep) =>
-    window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri)
-  const step = explanations.flatMap(findDecidingSteps).find(editorOf)
-  const editor = step && editorOf(step)
-  if (!editor) return
+/** Shows the first cause of an answer. Its file opens if no editor has it. The focus and the cursor do not move. */
+export async function revealDecidingRule(explanations: readonly Explanation[]): Promise<void> {
+  const [step] = explanations.flatMap(findDecidingSteps)
+  if (!step) return
+  const editor =
+    window.visibleTextEditors.find(({ document }) => document.uri.toString() === step.uri) ??
+    (await window.showTextDocument(Uri.parse(step.uri, true), { viewColumn: besidePages(), preserveFocus: true }))
   const range = rangeOf(step.range)
   // VS Code treats a rule near the edge as hidden, and would scroll the first rules of a short policy out of view.
   const isVisible = editor.visibleRanges.some(visible => visible.contains(range))
@@ -19,8 +19,8 @@ export function revealDecidingRule(explanations: readonly Explanation[]): void {
 const rangeOf = ({ start, end }: PlainRange): Range => new Range(start.line, start.character, end.line, end.character)
 
 /**
- * Shows a condition, in an editor that already has the file if there is one. The tree keeps the focus for the arrow
- * keys.
+ * Shows a condition, in an editor that already has the file if there is one. The page keeps the focus for the
+ * keyboard.
  */
 export async function revealRange(uri: string, place: PlainRange): Promise<void> {
   const shown = window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri)

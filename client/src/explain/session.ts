@@ -5,7 +5,13 @@ import { isSentToServer } from '../languages.ts'
 import type { Policies } from '../policies.ts'
 import { serializeRuns } from '../serially.ts'
 import type { Server } from '../server.ts'
-import { type Explained, type ExplainedRequest, rewriteAnswerUris, toExplainedState } from './explained.ts'
+import {
+  decidingWord,
+  type Explained,
+  type ExplainedRequest,
+  rewriteAnswerUris,
+  toExplainedState,
+} from './explained.ts'
 import { fileNameOfUri } from './file-names.ts'
 
 /** The explained request, and its answer for the current version of the files. */
@@ -27,6 +33,8 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
   let question: ExplainedRequest | undefined
   let version: string | undefined
   let current: Explained | undefined
+  /** The verdict at the first edit after the question. */
+  let beforeEdits: { word: string | undefined } | undefined
 
   const show = (next: Explained | undefined) => {
     current = next
@@ -38,7 +46,8 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     const next = (await isLoaded(asked.uri))
       ? toExplainedState(asked, await requestExplanation(server, asked), current)
       : { ...asked, result: { problem: l10n.t('{0} no longer exists.', fileNameOfUri(asked.uri)) } }
-    if (asked === question) show(next)
+    const isAllowedByEdit = beforeEdits?.word === 'Denied' && decidingWord(next) === 'Allowed'
+    if (asked === question) show({ ...next, isAllowedByEdit })
   })
   const isAbout = (uri: { toString(): string }): boolean => question?.uri === uri.toString()
 
@@ -51,8 +60,10 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
       if (info.kubernetesVersion !== version) refresh()
       version = info.kubernetesVersion
     }),
-    workspace.onDidChangeTextDocument(({ document }) => {
-      if (question && isSentToServer(document)) refresh()
+    workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      if (!question || !isSentToServer(document)) return
+      if (current && contentChanges.length > 0) beforeEdits ??= { word: decidingWord(current) }
+      refresh()
     }),
     workspace.onDidOpenTextDocument(({ uri }) => {
       if (isAbout(uri)) refresh()
@@ -68,6 +79,7 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     onDidChange: changed.event,
     ask(asked) {
       question = asked
+      beforeEdits = undefined
       return refresh()
     },
     choose(answer) {

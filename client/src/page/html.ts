@@ -79,6 +79,13 @@ const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string => l
 export const linkToCommand = (command: string, ...parameters: unknown[]): string =>
   `command:${command}?${encodeURIComponent(JSON.stringify(parameters).replaceAll('%', '\\u0025'))}`
 
+export const buttonHtml = (title: string, link: string, look: 'primary' | 'secondary' = 'primary'): string =>
+  `<a class="row button ${look}" role="button" href="${escapeHtml(link)}"><span class="label">${escapeHtml(title)}</span></a>`
+
+/** A part that the user can unfold. The id finds it again after the page has changed. */
+export const foldHtml = (id: string, summaryHtml: string, bodyHtml: string, isOpen = false): string =>
+  `<details data-id="${escapeHtml(id)}"${isOpen ? ' open' : ''}><summary class="row">${summaryHtml}</summary>${bodyHtml}</details>`
+
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',
@@ -143,4 +150,25 @@ a.button { display: inline-block; padding: 0.3em 0.8em; border: 1px solid var(--
 .notes { color: var(--vscode-descriptionForeground); }
 ul.notes { padding-left: 1.2em; }
 summary { cursor: pointer; }
+section { max-width: 60em; padding-bottom: 0.6em; line-height: 1.4; }
+section :is(h1, p, .block, pre), section > details { margin: 0.5em 0; }
+section header p { margin-top: -0.3em; }
+section > details > summary, .tree .description, .edit .description { color: var(--vscode-descriptionForeground); }
+section a:not(.button) { text-decoration: none; }
+section a:not(.button):hover, .vscode-high-contrast section a:not(.button) { text-decoration: underline; }
+.block { padding-left: 0.7em; border-left: 3px solid currentcolor; }
+.for-match { border-color: var(--vscode-testing-iconPassed); }
+.for-no-match { border-color: var(--vscode-errorForeground); }
+.for-depends { border-color: var(--vscode-editorWarning-foreground); }
+h1.depends, .sign-near, .sign-depends, .side-effect { color: var(--vscode-editorWarning-foreground); }
+.sign-match { color: var(--vscode-testing-iconPassed); }
+.sign-denies { color: var(--vscode-errorForeground); }
+.buttons { display: flex; flex-wrap: wrap; gap: 0.4em; }
+a.button.secondary { color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); border-color: var(--vscode-contrastBorder, var(--vscode-panel-border)); }
+.tree { margin: 0; padding-left: 1em; list-style: none; }
+.leaf { padding-left: 1.06em; }
+.edit > details > summary .label { font-weight: bold; }
+.edit pre { padding: 0.4em 0.6em; background: var(--vscode-textCodeBlock-background); font-family: var(--vscode-editor-font-family); white-space: pre-wrap; }
+.edit :is(ins, del) { display: block; text-decoration: none; }
+.spoken { position: absolute; clip-path: inset(50%); margin: 0; top: 0; }
 `

@@ -94,5 +94,5 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
 }
 
 /** Unpredictable, so that only our styles and scripts can have it. */
-const newNonce = (): string =>
+export const newNonce = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('')

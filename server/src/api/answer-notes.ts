@@ -23,6 +23,14 @@ export const formatDeploymentLines = ({
 
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
 
+/** Ends the remark on a pasted denial that the files allow. The next remark says what the cause can be. */
+export const CLUSTER_DIFFERS = 'so the cluster must differ from these files'
+
+export function withoutClusterDifference(remarks: readonly string[]): string[] {
+  const index = remarks.findIndex(remark => remark.includes(CLUSTER_DIFFERS))
+  return index === -1 ? [...remarks] : remarks.toSpliced(index, 2)
+}
+
 /** Where the objects of an answer are: "no permissions in these files". */
 export const sourceInWords = ({ context }: { context?: string | undefined }): string =>
   context === undefined ? 'these files' : 'the cluster'

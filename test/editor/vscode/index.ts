@@ -13,7 +13,6 @@
 
 export { eventually } from './gestures/eventually.ts'
 export type { DrawnLine } from './gestures/screen.ts'
-export type { TreeRow } from './gestures/views.ts'
 export { type HostRun, runInHost } from './run-in-host.ts'
 export { runInWebHost, type WebHostRun } from './run-in-web-host.ts'
 export { startVsCode } from './start.ts'

@@ -5,6 +5,7 @@ import type { Version } from '../../../scripts/vscode/versions.ts'
 import { openPage, type PageSize } from './browser.ts'
 import { codeIntelligence } from './gestures/code-intelligence.ts'
 import { menus } from './gestures/menus.ts'
+import { pages } from './gestures/pages.ts'
 import { quickInput } from './gestures/quick-input.ts'
 import { languageStatus } from './gestures/status.ts'
 import { textEditor } from './gestures/text.ts'
@@ -78,6 +79,7 @@ const vsCode = (page: Page, folder: string, version: Version) => ({
   ...textEditor(page, folder),
   ...codeIntelligence(page),
   ...views(page),
+  ...pages(page),
   ...menus(page),
   ...languageStatus(page),
   /** Takes a picture: test/editor/screenshots/VERSION-NAME.png */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { toExplainedState } from '../../../client/src/explain/explained.ts'
-import { buildExplainTreeRows } from '../../../client/src/explain/nodes.ts'
+import { answerHtml } from '../../../client/src/explain/page.ts'
 import { renderHoldersPage, renderPermissionsPage } from '../../../client/src/permissions/page.ts'
 import { explanationFormats } from '../../../server/src/cli/formats/explanation.ts'
 import { formatHoldersText, formatPermissionsText } from '../../../server/src/cli/formats/permissions.ts'
@@ -42,13 +42,12 @@ test('texts have one dimmed line that names the deployments, if there are any', 
   for (const text of textsFor([])) assert.doesNotMatch(text, /\[2mIn /)
 })
 
-test('pages and the tree name the deployment', () => {
+test('pages name the deployment', () => {
   const deployments = ['<prod>']
   const note = /<li>In &lt;prod&gt;<\/li>/
   assert.match(renderPermissionsPage('', { ...permissions(files, request), deployments }, 'n'), note)
   assert.match(renderHoldersPage('', { ...whoMay(files, request), deployments }, 'n'), note)
   const explanations = explain(files, request).map(one => ({ ...one, deployments, engine: 'RBAC' }))
   const result = { deciding: 0, request: [], answers: [{ title: '', explanations }] }
-  const rows = buildExplainTreeRows(toExplainedState({ request: '', uri: 'all.yaml' }, result))
-  assert.equal(rows.find(({ label }) => label === '')?.description, 'In <prod>')
+  assert.match(answerHtml(toExplainedState({ request: '', uri: 'all.yaml' }, result), false), />In &lt;prod&gt;</)
 })

@@ -57,6 +57,7 @@ test('every command in VS Code exists, and all except those of rows in views, of
       'whichrule.reveal',
       'whichrule.showWhy',
       'whichrule.meetExpectation',
+      'whichrule.chooseRequest',
       'whichrule.fixMarker',
     ]),
   )

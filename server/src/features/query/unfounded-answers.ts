@@ -3,6 +3,7 @@
 import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Subject } from '../../analyzers/reads.ts'
+import { CLUSTER_DIFFERS } from '../../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
@@ -92,7 +93,7 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
       gaps.length > 0
         ? [`The cause can be in ${formatShortList(reasonsOf(gaps), unquoted)}`]
         : ['They may not be applied yet']
-    const remarks = [`But ${words.event}, so the cluster must differ from these files`, ...causes]
+    const remarks = [`But ${words.event}, ${CLUSTER_DIFFERS}`, ...causes]
     return { ...draft, reason: () => withRemarks(draft.reason(), ...remarks) }
   }
   const unknown = conditions.map(({ reason }) => reason)

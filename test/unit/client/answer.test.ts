@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { editsHtml } from '../../../client/src/allow/page.ts'
+import { buildAnswerContent, type TreeRow, type Verdict } from '../../../client/src/explain/content.ts'
 import { type Explained, toExplainedState } from '../../../client/src/explain/explained.ts'
 import { fileNameOfUri, shortestUniqueFileNames } from '../../../client/src/explain/file-names.ts'
-import { assignTreeRowIds, buildExplainTreeRows, type TreeRow } from '../../../client/src/explain/nodes.ts'
+import { answerHtml } from '../../../client/src/explain/page.ts'
 import { explain } from '../../../server/src/index.ts'
 import { editorFiles } from './editor-files.ts'
 
@@ -26,38 +28,47 @@ function asked(...titles: string[]): Explained {
   return toExplainedState(question, { deciding: 0, request: [], answers })
 }
 
-const lines = (nodes: readonly TreeRow[], indent = ''): string[] =>
-  nodes.flatMap(({ icon, label, description = '', open, children }) => [
-    `${indent}${children.length === 0 ? ' ' : open ? 'v' : '>'} ${icon} ${label}${description && `: ${description}`}`,
+const lines = (rows: readonly TreeRow[], indent = ''): string[] =>
+  rows.flatMap(({ sign, label, description, open, children }) => [
+    `${indent}${children.length === 0 ? ' ' : '>v'[Number(open)]} ${sign} ${label}: ${description}`,
     ...lines(children, `${indent}  `),
   ])
 
-test('the verdict comes first, then its reason, then the rule that decides, and the others in one row', () =>
-  assert.deepEqual(lines(buildExplainTreeRows(asked('get pods web-0 in shop · alice'))), [
-    '  verdict-match Logged at level Metadata: get pods web-0 in shop · alice',
-    '  text Rule 2 is the first of 3 that matches.',
+function verdictOf(explained: Explained): Verdict {
+  const content = buildAnswerContent(explained)
+  assert('verdicts' in content && content.verdicts[0])
+  return content.verdicts[0]
+}
+
+function askIn(folder: Parameters<typeof editorFiles>[0], request: string, condition?: string): Explained {
+  const explanations = explain(editorFiles(folder), request).map(explanation => ({ ...explanation, engine: '' }))
+  const answers = [{ title: request, explanations }]
+  return toExplainedState(question, { deciding: 0, request: [], answers, text: '', condition })
+}
+
+const causesOf = (explained: Explained) =>
+  verdictOf(explained).causes.map(({ sentence, place }) => [sentence, place?.name])
+
+test('the cause has its line, and the rules start with the one that decides', () => {
+  assert.deepEqual(causesOf(asked('request')), [['Rule 2 is the first of 3 that matches.', 'my policy.yaml:7']])
+  assert.deepEqual(lines(verdictOf(asked('request')).rows), [
     'v match rule 2: Metadata',
     '    match verbs: get',
     '    match writes: ResponseComplete; no bodies',
     '> not-reached 1 other rule: does not match; rule 3: not reached, but would match',
     '    no-match rule 1: users: only for bob',
     '    not-reached rule 3: not reached, but would match',
-  ]))
+  ])
+})
 
-test('a long reason has one row, policies name their files, and only the direction that decides is open', () => {
-  const request = 'shop/web -> db/postgres TCP 5432'
-  const explanations = explain(editorFiles('connections'), request).map(one => ({ ...one, engine: 'Network' }))
-  const rows = buildExplainTreeRows(
-    toExplainedState(
-      { request, uri: 'policies/web-egress.yaml' },
-      { deciding: 0, request: [], answers: [{ title: request, explanations }] },
-    ),
-  )
+test('policies name their files, and only the direction that decides is open', () => {
+  const explained = askIn('connections', 'shop/web -> db/postgres TCP 5432')
+  assert.deepEqual(causesOf(explained), [
+    ['Ingress rule 2 of db/from-shop allows TCP 5433, not TCP 5432.', 'from-shop.yaml:28'],
+  ])
   assert.deepEqual(
-    lines(rows).filter(line => !line.startsWith('    ')),
+    lines(verdictOf(explained).rows).filter(line => !line.startsWith('    ')),
     [
-      `  verdict-no-match Denied: ${request}`,
-      '  text Ingress rule 2 of db/from-shop allows TCP 5433, not TCP 5432.',
       'v denies ingress of db/postgres: 2 policies isolate it',
       '  v denies db/from-shop: no rule allows it  from-shop.yaml',
       '> match egress of shop/web: 1 policy isolates it',
@@ -68,53 +79,58 @@ test('a long reason has one row, policies name their files, and only the directi
 
 test('several requests have one verdict, and the one that decides is open', () =>
   assert.deepEqual(
-    buildExplainTreeRows(asked('first', 'second')).map(({ icon, open, answer }) => [icon, open, answer]),
+    verdictOf(asked('first', 'second')).rows.map(({ open, answer }) => [open, answer]),
     [
-      ['verdict-match', false, undefined],
-      ['text', false, undefined],
-      ['match', true, 0],
-      ['match', false, 1],
+      [true, 0],
+      [false, 1],
     ],
   ))
 
 test('a command depends on the cluster if it does not always send the request that is denied', () => {
-  const request = 'get secrets -n edge --as ines'
-  const explanations = explain(editorFiles('permissions'), request).map(one => ({ ...one, engine: 'RBAC' }))
-  const said = { deciding: 0, request: [], answers: [{ title: request, explanations }], text: '' }
   const word = (condition?: string) =>
-    buildExplainTreeRows(toExplainedState(question, { ...said, condition }))[0]?.label
+    verdictOf(askIn('permissions', 'get secrets -n edge --as ines', condition)).headline
   assert.deepEqual([word(), word('the object is new')], ['Denied', 'Depends'])
 })
 
 test('a rule leads to its condition', () => {
-  const place = buildExplainTreeRows(asked('request'))[3]?.children[0]?.place
+  const place = verdictOf(asked('request')).rows[1]?.children[0]?.place
   assert.deepEqual([place?.uri, place?.range.start], [question.uri, { line: 5, character: 11 }])
 })
 
-test('a screen reader hears the verdict and the results, which others see as signs', () =>
-  assert.deepEqual(
-    buildExplainTreeRows(asked('request')).flatMap(({ spoken }) => spoken ?? []),
-    ['Logged at level Metadata: request. Rule 2 is the first of 3 that matches.', 'rule 2, matches: Metadata'],
-  ))
+test('a screen reader hears the results, which others see as signs', () =>
+  assert.match(answerHtml(asked('request'), false), /role="img" aria-label="matches">✓/))
 
-test('a text that is not a request is answered with the reason', () =>
-  assert.deepEqual(
-    lines(buildExplainTreeRows(toExplainedState(question, { problem: { message: 'No such verb.', offset: 0 } }))),
-    ['  problem get pods web-0 -n shop --as alice', '  text No such verb.'],
-  ))
+test('texts from files are escaped in an answer and in its edits', () => {
+  const files = [{ uri: 'file:///<i>.yaml', before: undefined, after: '', edits: [] }]
+  const edits = editsHtml({ edits: [{ title: '<i>. <i>', files, objects: '<i>' }], reason: '<i>' })
+  assert.doesNotMatch(answerHtml(asked('<i>', '<i>'), false, edits), /<i>/)
+})
 
-test('a request that nothing answers says so', () =>
-  assert.deepEqual(
-    lines(
-      buildExplainTreeRows(
-        toExplainedState(question, { deciding: 0, request: [], answers: [{ title: 'a', explanations: [] }] }),
-      ),
-    ),
-    ['  problem a', '  text No policy in this file applies to this request.'],
-  ))
+test('an edit shows the lines that go and come, without their indentation', () => {
+  const range = { start: { line: 1, character: 0 }, end: { line: 2, character: 0 } }
+  const file = {
+    uri: 'file:///a.yaml',
+    before: 'a:\n  b: 1\nc: 1\n',
+    after: '',
+    edits: [{ range, newText: '  b: 2\n' }],
+  }
+  const html = editsHtml({
+    edits: [{ title: 'Change b. Also opens c', files: [file], objects: undefined }],
+    reason: undefined,
+  })
+  assert.equal(
+    html.replaceAll(/(<[^>]*>\s*)+/g, '|'),
+    '|Change b|· 2 lines|Also opens c.|a.yaml:2|- b: 1|+ b: 2|Apply|Open Diff|Cancel|',
+  )
+})
 
-test('a server that does not answer is reported', () =>
-  assert.match(lines(buildExplainTreeRows(toExplainedState(question, undefined)))[1] ?? '', /server/))
+test.each([
+  [{ problem: { message: 'No such verb.', offset: 0 } }, /No such verb\./],
+  [{ deciding: 0, request: [], answers: [{ title: 'a', explanations: [] }] }, /No policy in this file applies/],
+  [undefined, /server/],
+])('without a verdict, the page says why: %j', (said, reason) =>
+  assert.match(answerHtml(toExplainedState(question, said), false), reason),
+)
 
 test('the choice among several answers survives a change of the file, not of the request or their number', () => {
   const answers = (titles: string[]) => titles.map(title => ({ title, explanations: [] }))
@@ -165,11 +181,3 @@ for (const [uris, names] of [
   test(`together, ${uris.join(' and ')} are called ${names.join(' and ')}`, () =>
     assert.deepEqual([...shortestUniqueFileNames(uris).values()], names))
 }
-
-test('rows with the same name have different ids, and keep them while others change', () => {
-  const row = (label: string, children: TreeRow[] = []): TreeRow => ({ label, icon: 'match', open: false, children })
-  const ids = (nodes: readonly TreeRow[]) => [...assignTreeRowIds(nodes).values()]
-  const one = ids([row('web', [row('rule 1')]), row('web', [row('rule 1')])])
-  assert.equal(new Set(one).size, 4)
-  assert.deepEqual(ids([row('web', [row('rule 1'), row('rule 2')]), row('web')]).slice(0, 2), one.slice(0, 2))
-})

@@ -1,0 +1,77 @@
+/** The HTML of the edits below an answer. */
+
+import { formatFileLine, withPeriod } from '../../../server/src/api/answer-notes.ts'
+import { countInWords } from '../../../server/src/base/wording.ts'
+import type { AllowResult, EditedFile } from '../../../server/src/lsp/protocol.ts'
+import { shortestUniqueFileNames } from '../explain/file-names.ts'
+import { buttonHtml, escapeHtml, foldHtml, linkToCommand, sentencePartHtml } from '../page/html.ts'
+
+export type Edit = AllowResult['edits'][number]
+
+export const EDIT_COMMANDS = {
+  apply: 'whichrule.applyEdit',
+  openDiff: 'whichrule.openEditDiff',
+  cancel: 'whichrule.cancelEdits',
+} as const
+
+/** The lines that an edit removes and adds at one place. */
+interface Hunk {
+  placeHtml: string
+  removed: string[]
+  added: string[]
+}
+
+/** The best edit is unfolded. */
+export function editsHtml({ edits, reason }: AllowResult): string {
+  const reasonHtml = reason ? `<p class="row"><span class="label">${escapeHtml(reason)}</span></p>` : ''
+  return edits.map(editHtml).join('') + reasonHtml
+}
+
+function editHtml(edit: Edit, index: number): string {
+  const [title = '', ...sideEffects] = edit.title.split('. ')
+  const hunks = listHunks(edit)
+  const size = countInWords(hunks.flatMap(({ removed, added }) => [...removed, ...added]).length, 'line')
+  const summary = `<span class="label">${escapeHtml(title)}</span> <span class="description">· ${size}</span>`
+  const body = [
+    ...sideEffects.map(sentence => `<p class="side-effect">${escapeHtml(withPeriod(sentence))}</p>`),
+    ...hunks.map(hunkHtml),
+    '<p class="buttons">',
+    buttonHtml('Apply', linkToCommand(EDIT_COMMANDS.apply, index)),
+    buttonHtml('Open Diff', linkToCommand(EDIT_COMMANDS.openDiff, index), 'secondary'),
+    buttonHtml('Cancel', linkToCommand(EDIT_COMMANDS.cancel), 'secondary'),
+    '</p>',
+  ]
+  return `<div class="edit">${foldHtml(`edit ${index} ${edit.title}`, summary, body.join(''), index === 0)}</div>`
+}
+
+function listHunks({ files, objects }: Edit): Hunk[] {
+  const names = shortestUniqueFileNames(files.map(({ uri }) => uri))
+  const hunks = files.flatMap(file => listFileHunks(file, names.get(file.uri) ?? file.uri))
+  return objects === undefined ? hunks : [...hunks, { placeHtml: 'New objects', removed: [], added: linesOf(objects) }]
+}
+
+function listFileHunks({ uri, before, edits }: EditedFile, name: string): Hunk[] {
+  if (before === undefined) {
+    const added = edits.flatMap(({ newText }) => linesOf(newText))
+    return [{ placeHtml: escapeHtml(`New file ${name}`), removed: [], added }]
+  }
+  const oldLines = linesOf(before)
+  return edits.map(({ range, newText }) => ({
+    placeHtml: sentencePartHtml({ text: formatFileLine(name, range), place: { uri, range } }),
+    removed: oldLines.slice(range.start.line, range.end.line + (range.end.character > 0 ? 1 : 0)),
+    added: linesOf(newText),
+  }))
+}
+
+const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/))
+
+/** The indentation that all lines share is left out, because the page can be narrow. */
+function hunkHtml({ placeHtml, removed, added }: Hunk): string {
+  const indents = [...removed, ...added].map(line => line.search(/\S/)).filter(indent => indent >= 0)
+  const shared = Math.min(...indents)
+  const lines = [
+    ...removed.map(line => `<del class="closes">- ${escapeHtml(line.slice(shared))}</del>`),
+    ...added.map(line => `<ins class="opens">+ ${escapeHtml(line.slice(shared))}</ins>`),
+  ]
+  return `<p>${placeHtml}</p><pre>${lines.join('')}</pre>`
+}

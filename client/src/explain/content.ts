@@ -1,0 +1,160 @@
+/** What the page of an answer says, as data. */
+
+import {
+  formatDeploymentLines,
+  formatFileLine,
+  formatHeadline,
+  RESULT_OF_WORD,
+  withoutClusterDifference,
+  withPeriod,
+} from '../../../server/src/api/answer-notes.ts'
+import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
+import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
+import type { Range } from '../../../server/src/api/text.ts'
+import { isGoFile } from '../../../server/src/base/file-names.ts'
+import type { Answers } from '../../../server/src/lsp/protocol.ts'
+import { withDownloadButton } from '../download/texts.ts'
+import type { Answered, Explained } from './explained.ts'
+import { shortestUniqueFileNames } from './file-names.ts'
+import { findDecidingSteps } from './marks.ts'
+
+export type FollowUp = NonNullable<Answers['followUps']>[number]
+
+export type AnswerContent = { title: string; problem: string } | { verdicts: Verdict[]; followUps: FollowUp[] }
+
+/** The answer of one kind of policy. */
+export interface Verdict {
+  result: TraceStep['result']
+  headline: string
+  about: string
+  causes: Cause[]
+  remarks: string[]
+  hasDownloadButton: boolean
+  /** The deployment and the assumptions. */
+  notes: readonly string[]
+  rows: TreeRow[]
+}
+
+export interface Cause {
+  sentence: string
+  /** `name` is "network.yaml:24". */
+  place?: Place & { name: string }
+}
+
+interface Place {
+  uri: string
+  range: Range
+}
+
+/** A row in the folded tree of all rules. */
+export interface TreeRow {
+  label: string
+  description: string
+  sign: TraceStep['result'] | 'near' | 'denies'
+  /** The place that a click opens. */
+  place?: Place
+  children: TreeRow[]
+  open: boolean
+  /** For requests: the index of the answer. */
+  answer?: number
+}
+
+/** The verdict that decides comes first. Those of further kinds follow. */
+export function buildAnswerContent(explained: Explained, canDownload = false): AnswerContent {
+  const { request, result, isAllowedByEdit } = explained
+  if ('problem' in result) return { title: request, problem: result.problem }
+  const { answers, deciding, followUps = [] } = result
+  const { title = request, explanations = [] } = answers[deciding] ?? {}
+  const [first, ...more] = explanations
+  if (!first) return { title, problem: 'No policy in this file applies to this request.' }
+  const verdict = toVerdict(forCommand(first, result), title, canDownload)
+  if (answers.length > 1) verdict.rows = answers.map((answer, index) => requestRow(answer, index, index === deciding))
+  const further = more.map(explanation => toVerdict(explanation, explanation.engine, canDownload))
+  return { verdicts: [isAllowedByEdit ? creditEdit(verdict) : verdict, ...further], followUps }
+}
+
+/** A pasted error is older than the edit, so it says nothing about how the cluster differs from the files. */
+const creditEdit = (verdict: Verdict): Verdict => ({
+  ...verdict,
+  headline: `${verdict.headline} with your edit`,
+  remarks: withoutClusterDifference(verdict.remarks),
+})
+
+/** A command has the verdict of the request that decides, unless it does not always send that request. */
+function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 'text' | 'condition'>): Explanation {
+  if (text === undefined || deciding.kind !== 'rbac') return deciding
+  if (condition) return { ...deciding, word: 'Depends', reason: `It can fail if ${condition}. ${deciding.reason}` }
+  return deciding.word === 'Allowed' ? { ...deciding, remarks: [text, ...deciding.remarks] } : deciding
+}
+
+function toVerdict(explanation: Explanation, about: string, canDownload: boolean): Verdict {
+  const { notes, hasButton } = withDownloadButton(formatDeploymentLines(explanation), canDownload)
+  return {
+    result: RESULT_OF_WORD[explanation.word],
+    headline: formatHeadline(explanation),
+    about,
+    causes: listCauses(explanation),
+    remarks: explanation.remarks.map(withPeriod),
+    hasDownloadButton: hasButton,
+    notes,
+    rows: stepRows(explanation),
+  }
+}
+
+/** The sentences that say what decides, each with its line. */
+export function listCauses(explanation: Explanation): Cause[] {
+  const sentence = withPeriod(explanation.reason)
+  const [step] = findDecidingSteps(explanation)
+  if (!step) return [{ sentence }]
+  const { uri, range } = step
+  const fileName = shortestUniqueFileNames(urisIn(explanation.trace)).get(uri) ?? uri
+  return [{ sentence, place: { uri, range, name: formatFileLine(fileName, range) } }]
+}
+
+/** One of the requests that a command sends. */
+function requestRow({ title, explanations: [first] }: Answered, answer: number, open: boolean): TreeRow {
+  if (!first) return { label: title, description: '', sign: 'not-reached', open: false, answer, children: [] }
+  const sign = RESULT_OF_WORD[first.word]
+  return { label: title, description: formatHeadline(first), sign, open, answer, children: stepRows(first) }
+}
+
+function stepRows(explanation: Explanation): TreeRow[] {
+  const { uri, trace } = explanation
+  const names = shortestUniqueFileNames([uri, ...urisIn(trace)])
+  return outlineAnswer(explanation).map(row => toTreeRow(row, { names, ...(names.size === 1 && { uri }) }))
+}
+
+const urisIn = (trace: readonly TraceStep[]): string[] =>
+  trace.flatMap(({ uri, steps = [] }) => [uri, ...urisIn(steps)])
+
+interface Around {
+  /** The file that the rows above name. */
+  uri?: string
+  names: ReadonlyMap<string, string>
+}
+
+/** A row names its file if it differs from the one above. Rows that only group others do not. */
+function toTreeRow(row: OutlineRow, around: Around): TreeRow {
+  if (!('step' in row)) {
+    const children = row.children.map(child => toTreeRow(child, around))
+    return { label: row.label, description: row.reason, sign: 'not-reached', open: false, children }
+  }
+  const { role, label, reason, uri, range } = row.step
+  const isNamed = uri !== around.uri && role !== 'group' && role !== 'note'
+  // A note in a Go file leads from a rule of a generated role to its marker.
+  const hasPlace = role !== 'note' || isGoFile(uri)
+  const inner: Around = { ...around, ...(isNamed && { uri }) }
+  return {
+    label,
+    description: isNamed ? `${reason}  ${around.names.get(uri)}` : reason,
+    sign: chooseSign(row),
+    ...(hasPlace && { place: { uri, range } }),
+    open: row.isOpen,
+    children: row.children.map(child => toTreeRow(child, inner)),
+  }
+}
+
+function chooseSign({ step: { result, near, denies }, importance }: StepRow): TreeRow['sign'] {
+  if (denies || (importance === 'decides' && result === 'no-match')) return 'denies'
+  return near ? 'near' : result
+}

@@ -1,0 +1,32 @@
+/**
+ * Runs in the page of an answer. It replaces the content with each message, and keeps what the user has folded or unfolded,
+ * and the focus. A screen reader hears the verdict when it changes.
+ */
+export const ANSWER_SCRIPT = `
+const main = document.querySelector('main')
+const announcement = document.body.appendChild(document.createElement('p'))
+announcement.className = 'spoken'
+announcement.setAttribute('role', 'status')
+const isOpenById = new Map()
+const keyOf = element => element.getAttribute('href') ?? element.parentElement.dataset.id
+const listControls = () => [...main.querySelectorAll('a, summary')]
+
+main.addEventListener('click', ({ target }) => {
+  const fold = target.closest('a, summary')?.matches('summary') && target.closest('details')
+  if (fold) isOpenById.set(fold.dataset.id, !fold.open)
+})
+main.addEventListener('keydown', event => {
+  if (event.key !== ' ' || !event.target.matches('.button')) return
+  event.preventDefault()
+  event.target.click()
+})
+addEventListener('message', ({ data: html }) => {
+  const focusedKey = document.hasFocus() && main.contains(document.activeElement) && keyOf(document.activeElement)
+  main.innerHTML = html
+  for (const fold of main.querySelectorAll('details')) fold.open = isOpenById.get(fold.dataset.id) ?? fold.open
+  if (focusedKey) (listControls().find(control => keyOf(control) === focusedKey) ?? main.querySelector('.button'))?.focus()
+  const verdict = main.querySelector('h1 .label')?.textContent ?? ''
+  if (announcement.textContent !== verdict) announcement.textContent = verdict
+})
+acquireVsCodeApi().postMessage('ready')
+`

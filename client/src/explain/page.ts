@@ -1,0 +1,105 @@
+/** The HTML of an answer: the verdict, its causes, what would change it, and all the rest folded. */
+
+import { SIGNS } from '../../../server/src/api/answer-notes.ts'
+import { DOWNLOAD } from '../download/texts.ts'
+import { buttonHtml, escapeHtml, foldHtml, linkToCommand, notesHtml, sentencePartHtml } from '../page/html.ts'
+import { buildAnswerContent, type Cause, type FollowUp, type TreeRow, type Verdict } from './content.ts'
+import { canAllow, canLog, type Explained } from './explained.ts'
+
+export const ANSWER_COMMANDS = {
+  explain: 'whichrule.explain',
+  allow: 'whichrule.allow',
+  log: 'whichrule.logAtLevel',
+  followUp: 'whichrule.followUp',
+  chooseRequest: 'whichrule.chooseRequest',
+  download: DOWNLOAD.command,
+} as const
+
+export const WELCOME_HTML = `<p>Paste an error to see which rule decides, and how to allow it.</p>
+<p>${buttonHtml('Explain Match', linkToCommand(ANSWER_COMMANDS.explain))}</p>`
+
+/** `editsHtml` takes the place of the buttons that ask for edits. */
+export function answerHtml(explained: Explained, canDownload: boolean, editsHtml?: string): string {
+  const content = buildAnswerContent(explained, canDownload)
+  if ('problem' in content) return `<h1 class="row">${labelHtml(content.title)}</h1>${paragraphHtml(content.problem)}`
+  const buttons = [...(editsHtml ? [] : editButtons(explained)), ...content.followUps.map(followUpButton)]
+  const actions = (editsHtml ?? '') + buttonsHtml(buttons)
+  return content.verdicts.map((verdict, index) => verdictHtml(verdict, index, index === 0 ? actions : '')).join('')
+}
+
+const editButtons = (explained: Explained): string[] => [
+  ...(canAllow(explained) ? [buttonHtml('Allow This', linkToCommand(ANSWER_COMMANDS.allow))] : []),
+  ...(canLog(explained) ? [buttonHtml('Log at Level...', linkToCommand(ANSWER_COMMANDS.log), 'secondary')] : []),
+]
+
+const followUpButton = (followUp: FollowUp): string =>
+  buttonHtml(followUp.title, linkToCommand(ANSWER_COMMANDS.followUp, followUp), 'secondary')
+
+const buttonsHtml = (buttons: readonly string[]): string =>
+  buttons.length > 0 ? `<p class="buttons">${buttons.join('')}</p>` : ''
+
+function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): string {
+  const { result, headline, about, causes, remarks, hasDownloadButton, notes, rows } = verdict
+  const download = buttonHtml(DOWNLOAD.title, linkToCommand(DOWNLOAD.command), 'secondary')
+  return [
+    `<section><header class="row"><h1 class="${result}"><span aria-hidden="true">${SIGNS[result]}</span> `,
+    `${labelHtml(headline)}</h1><p class="description">${escapeHtml(about)}</p></header>`,
+    ...causes.map(cause => causeHtml(cause, result)),
+    ...remarks.map(paragraphHtml),
+    actionsHtml,
+    buttonsHtml(hasDownloadButton ? [download] : []),
+    rows.length > 0 ? foldHtml(`rules ${index}`, labelHtml('All rules'), rowsHtml(rows, `${index}`)) : '',
+    foldedNotesHtml(notes, index),
+    '</section>',
+  ].join('')
+}
+
+function causeHtml({ sentence, place }: Cause, result: Verdict['result']): string {
+  const link = place ? `<div class="description">${sentencePartHtml({ text: place.name, place })}</div>` : ''
+  return `<div class="row block for-${result}">${labelHtml(sentence)}${link}</div>`
+}
+
+/** The first note, which names the deployment, stays visible. */
+function foldedNotesHtml([first, ...more]: readonly string[], index: number): string {
+  if (first === undefined) return ''
+  if (more.length === 0) return `<p class="row notes">${labelHtml(first)}</p>`
+  return foldHtml(`notes ${index}`, labelHtml(first), notesHtml(more.map(escapeHtml)))
+}
+
+const paragraphHtml = (text: string): string => `<p class="row">${labelHtml(text)}</p>`
+
+const labelHtml = (text: string): string => `<span class="label">${escapeHtml(text)}</span>`
+
+const ROW_SIGNS: Readonly<Record<TreeRow['sign'], { sign: string; spoken: string }>> = {
+  match: { sign: SIGNS.match, spoken: 'matches' },
+  'no-match': { sign: SIGNS['no-match'], spoken: 'does not match' },
+  denies: { sign: SIGNS['no-match'], spoken: 'denies' },
+  near: { sign: SIGNS['no-match'], spoken: 'almost matches' },
+  'not-reached': { sign: SIGNS['not-reached'], spoken: 'not reached' },
+  depends: { sign: SIGNS.depends, spoken: 'depends' },
+}
+
+/** The id of a row is made of its labels and results, so it stays folded or unfolded until its result changes. */
+function rowsHtml(rows: readonly TreeRow[], parentId: string): string {
+  const items = rows.map((row, index) => {
+    const namesakes = rows.slice(0, index).filter(({ label }) => label === row.label)
+    const id = `${parentId}/${row.sign}:${row.label}#${namesakes.length}`
+    if (row.children.length === 0) return `<li><div class="row leaf">${rowHtml(row)}</div></li>`
+    return `<li>${foldHtml(id, rowHtml(row), rowsHtml(row.children, id), row.open)}</li>`
+  })
+  return `<ul class="tree">${items.join('')}</ul>`
+}
+
+function rowHtml(row: TreeRow): string {
+  const { sign, spoken } = ROW_SIGNS[row.sign]
+  return [
+    `<span class="sign-${row.sign}" role="img" aria-label="${spoken}">${sign}</span>`,
+    `<span class="label">${rowLinkHtml(row)}</span>`,
+    `<span class="description">${escapeHtml(row.description)}</span>`,
+  ].join(' ')
+}
+
+function rowLinkHtml({ label, place, answer }: TreeRow): string {
+  if (answer === undefined) return sentencePartHtml({ text: label, ...(place && { place }) })
+  return `<a href="${escapeHtml(linkToCommand(ANSWER_COMMANDS.chooseRequest, answer))}">${escapeHtml(label)}</a>`
+}
