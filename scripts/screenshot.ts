@@ -254,7 +254,7 @@ async function typeRequest(code: VsCode, request: string, verdict: string): Prom
 /** Accepts the request in the box, and waits for the answer below the editor. */
 async function showAnswer(code: VsCode, verdict: string, panelHeight: number): Promise<void> {
   await code.page.keyboard.press('Enter')
-  await code.page.locator('.part.panel', { hasText: verdict }).waitFor()
+  await code.answerPage.getByRole('heading', { name: verdict }).waitFor()
   await resizePanel(code, panelHeight)
   await code.goTo(1, 1)
 }

@@ -2,7 +2,7 @@
  * The only place that shows notifications, progress and input boxes. VS Code turns "[text](command:…)" in their texts
  * into a link that can run any command, and a text can quote a repository or a log.
  */
-import { type CancellationToken, type InputBoxOptions, type ProgressLocation, window } from 'vscode'
+import { type CancellationToken, type InputBoxOptions, type ProgressOptions, window } from 'vscode'
 import { disableMarkdownLinks } from './without-links.ts'
 
 export type NotificationLevel = 'information' | 'warning' | 'error'
@@ -21,7 +21,7 @@ export async function notify(
 
 /** Shows the progress of work that the user can cancel, without links in its title or its messages. */
 export async function showProgress<R>(
-  location: ProgressLocation,
+  location: ProgressOptions['location'],
   title: string,
   work: (token: CancellationToken, report: (message: string) => void) => Promise<R>,
 ): Promise<R> {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
@@ -43,6 +43,13 @@ test('a person allows a request with a new file of an overlay, and logs one at a
     await code.answerButton('Allow This').click()
     await seePreview(code)
     await code.screenshot('allow-new-file')
+    appendFileSync(join(code.folder, 'prod/kustomization.yaml'), '# Edited elsewhere.\n')
+    await code.answerButton('Apply').click()
+    await eventually(async () => assert.match((await code.notifications()).join(), /a file has changed/))
+    await code.run('Notifications: Clear All Notifications')
+
+    await code.answerButton('Allow This').click()
+    await seePreview(code)
     await code.answerButton('Apply').click()
     await seeAnswer(code, /Allowed/)
     await eventually(async () => assert.match((await code.lines())[1]?.text ?? '', /kind: Role/))

@@ -24,6 +24,7 @@ async function ask(code: VsCode, request: string): Promise<void> {
 test('an answer starts at the rule that decides, and a folded row has the others', async () => {
   const size = { width: 800, height: 800, scale: 1 }
   await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml', size }, async code => {
+    await code.run('View: Move Panel Right')
     await ask(code, 'delete pods -n shop --as shop/web')
     const reason = 'Rule 4 of Role shop/web lacks "delete" in its verbs.'
     await eventually(async () => assert.deepEqual(await readLabels(code), ['Denied', reason]))
@@ -40,11 +41,14 @@ test('an answer starts at the rule that decides, and a folded row has the others
     await eventually(async () => assert.notEqual((await code.answer())[1]?.description, place))
     assert.ok(await code.answerPage.getByRole('link', { name: 'rule 1' }).isVisible(), 'It stays unfolded.')
 
-    await code.run('View: Move Panel Right')
     await code.answerButton('Allow This').click()
     await code.answerButton('Apply').waitFor()
     await code.screenshot('answer-narrow')
     assert.ok(await code.answerPage.locator('html').evaluate(html => html.scrollWidth <= html.clientWidth))
+
+    await code.page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' })
+    await code.answerPage.locator('body.vscode-high-contrast').waitFor()
+    await code.screenshot('answer-high-contrast')
   })
 })
 
@@ -61,11 +65,11 @@ test('a person clicks a suggested name, looks at two edits, and follows a lens t
     await edits.first().getByText('[get, list, delete]').waitFor()
     assert.equal(await edits.count(), 3)
     await edits.nth(1).locator('summary').press('Enter')
-    await edits.nth(1).getByRole('button', { name: 'Open Diff' }).press('Enter')
+    await edits.nth(1).getByRole('link', { name: 'Open Diff' }).press('Enter')
     const preview = code.page.locator('.multiDiffEntry').first()
     await eventually(async () => assert.match((await preview.allInnerTexts()).join(), /resourceNames/))
     await code.screenshot('answer-second-edit')
-    await edits.nth(1).getByRole('button', { name: 'Apply' }).press('Space')
+    await edits.nth(1).getByRole('link', { name: 'Apply' }).press('Enter')
     await seeVerdict(code, 'Allowed with your edit')
     assert.match(await code.save('rbac.yaml'), /resourceNames: \[web-0\]/)
 
@@ -79,7 +83,7 @@ test('a person clicks the value that switches a policy on', async () => {
   await inWindow({ folder: folderNamed('chart'), file: 'shop/templates/rbac.yaml' }, async code => {
     await code.open('shop/templates/workloads.yaml')
     await ask(code, 'shop-web -> shop-db 80')
-    await seeVerdict(code, 'Allowed')
+    await seeVerdict(code, 'Allowed by default')
     await code.answerButton('Ask with networkPolicy.enabled=true').click()
     await seeVerdict(code, 'Denied')
     await eventually(async () => assert.ok((await code.status()).includes('shop + networkPolicy.enabled=true')))

@@ -1,9 +1,10 @@
-import { commands, type ExtensionContext, l10n, ProgressLocation, window, workspace } from 'vscode'
+import { commands, type ExtensionContext, l10n, window, workspace } from 'vscode'
 import { AUDIT_LEVELS } from '../../../server/src/api/explanation.ts'
 import type { AllowResult } from '../../../server/src/lsp/protocol.ts'
 import { applyEditsInWorkspace } from '../apply-files.ts'
 import type { ExplainedRequest } from '../explain/explained.ts'
 import type { ExplainSession } from '../explain/session.ts'
+import { ANSWER_VIEW_ID } from '../explain/view.ts'
 import { showProgress } from '../notifications.ts'
 import type { Server } from '../server.ts'
 import type { EditOffers } from './offers.ts'
@@ -21,7 +22,8 @@ export function registerAllowCommands(
   async function offerEdits(level?: string): Promise<void> {
     if (!session.current) return
     const { uri, request, document } = session.current
-    const result = await showProgress(ProgressLocation.Notification, l10n.t('Looking for an edit'), token =>
+    // A notification would cover the buttons of the edits.
+    const result = await showProgress({ viewId: ANSWER_VIEW_ID }, l10n.t('Looking for an edit'), token =>
       server.ask<AllowResult>('whichrule/allow', { textDocument: { uri }, request, document, level }, token),
     )
     if (session.current?.request === request) offers.set(result ?? undefined)

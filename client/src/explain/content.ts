@@ -10,6 +10,7 @@ import {
 } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
 import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
+import { listSentences } from '../../../server/src/api/sentences.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { isGoFile } from '../../../server/src/base/file-names.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
@@ -26,8 +27,11 @@ export type AnswerContent = { title: string; problem: string } | { verdicts: Ver
 export interface Verdict {
   result: TraceStep['result']
   headline: string
+  /** Follows the headline: "at both ends". Empty for most answers. */
+  qualifier: string
   about: string
   causes: Cause[]
+  /** Further sentences, and what would change the verdict. */
   remarks: string[]
   hasDownloadButton: boolean
   /** The deployment and the assumptions. */
@@ -73,11 +77,13 @@ export function buildAnswerContent(explained: Explained, canDownload = false): A
   return { verdicts: [isAllowedByEdit ? creditEdit(verdict) : verdict, ...further], followUps }
 }
 
+const NOT_APPLIED = 'It is not applied to a cluster yet.'
+
 /** A pasted error is older than the edit, so it says nothing about how the cluster differs from the files. */
 const creditEdit = (verdict: Verdict): Verdict => ({
   ...verdict,
-  headline: `${verdict.headline} with your edit`,
-  remarks: withoutClusterDifference(verdict.remarks),
+  qualifier: 'with your edit',
+  remarks: [NOT_APPLIED, ...withoutClusterDifference(verdict.remarks)],
 })
 
 /** A command has the verdict of the request that decides, unless it does not always send that request. */
@@ -88,27 +94,39 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
 }
 
 function toVerdict(explanation: Explanation, about: string, canDownload: boolean): Verdict {
-  const { notes, hasButton } = withDownloadButton(formatDeploymentLines(explanation), canDownload)
+  const { notes, hasButton } = withDownloadButton(formatDeploymentLines({ ...explanation, notes: [] }), canDownload)
+  const causes = listCauses(explanation)
+  const sentences = [...explanation.remarks, ...explanation.notes].map(withPeriod)
   return {
     result: RESULT_OF_WORD[explanation.word],
     headline: formatHeadline(explanation),
+    qualifier: chooseQualifier(explanation),
     about,
-    causes: listCauses(explanation),
-    remarks: explanation.remarks.map(withPeriod),
+    causes,
+    remarks: sentences.filter(remark => !causes.some(({ sentence }) => sentence === remark)),
     hasDownloadButton: hasButton,
     notes,
     rows: stepRows(explanation),
   }
 }
 
-/** The sentences that say what decides, each with its line. */
+function chooseQualifier({ kind, word, outcome }: Explanation): string {
+  if (kind !== 'network-policy') return ''
+  if (word === 'Denied' && outcome.egress === 'denied' && outcome.ingress === 'denied') return 'at both ends'
+  return word === 'Allowed' && outcome.byPolicies.length === 0 ? 'by default' : ''
+}
+
+/** The reason, and a sentence for each end that denies a connection, with their lines. */
 export function listCauses(explanation: Explanation): Cause[] {
-  const sentence = withPeriod(explanation.reason)
-  const [step] = findDecidingSteps(explanation)
-  if (!step) return [{ sentence }]
-  const { uri, range } = step
-  const fileName = shortestUniqueFileNames(urisIn(explanation.trace)).get(uri) ?? uri
-  return [{ sentence, place: { uri, range, name: formatFileLine(fileName, range) } }]
+  const [reason, ...remarks] = listSentences(explanation)
+  const denyingEnds = remarks.filter(({ step }) => step)
+  const [decidingStep] = denyingEnds.length === 0 ? findDecidingSteps(explanation) : []
+  const fileNames = shortestUniqueFileNames(urisIn(explanation.trace))
+  return [{ step: decidingStep, ...reason }, ...denyingEnds].map(({ text, step }) => {
+    if (!step) return { sentence: text }
+    const { uri, range } = step
+    return { sentence: text, place: { uri, range, name: formatFileLine(fileNames.get(uri) ?? uri, range) } }
+  })
 }
 
 /** One of the requests that a command sends. */
@@ -146,7 +164,7 @@ function toTreeRow(row: OutlineRow, around: Around): TreeRow {
   const inner: Around = { ...around, ...(isNamed && { uri }) }
   return {
     label,
-    description: isNamed ? `${reason}  ${around.names.get(uri)}` : reason,
+    description: isNamed ? `${reason} · ${around.names.get(uri)}` : reason,
     sign: chooseSign(row),
     ...(hasPlace && { place: { uri, range } }),
     open: row.isOpen,
@@ -155,6 +173,6 @@ function toTreeRow(row: OutlineRow, around: Around): TreeRow {
 }
 
 function chooseSign({ step: { result, near, denies }, importance }: StepRow): TreeRow['sign'] {
-  if (denies || (importance === 'decides' && result === 'no-match')) return 'denies'
-  return near ? 'near' : result
+  if (near && !denies) return 'near'
+  return denies || (importance === 'decides' && result === 'no-match') ? 'denies' : result
 }

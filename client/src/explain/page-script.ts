@@ -15,11 +15,6 @@ main.addEventListener('click', ({ target }) => {
   const fold = target.closest('a, summary')?.matches('summary') && target.closest('details')
   if (fold) isOpenById.set(fold.dataset.id, !fold.open)
 })
-main.addEventListener('keydown', event => {
-  if (event.key !== ' ' || !event.target.matches('.button')) return
-  event.preventDefault()
-  event.target.click()
-})
 addEventListener('message', ({ data: html }) => {
   const focusedKey = document.hasFocus() && main.contains(document.activeElement) && keyOf(document.activeElement)
   main.innerHTML = html

@@ -39,11 +39,12 @@ const buttonsHtml = (buttons: readonly string[]): string =>
   buttons.length > 0 ? `<p class="buttons">${buttons.join('')}</p>` : ''
 
 function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): string {
-  const { result, headline, about, causes, remarks, hasDownloadButton, notes, rows } = verdict
+  const { result, headline, qualifier, about, causes, remarks, hasDownloadButton, notes, rows } = verdict
   const download = buttonHtml(DOWNLOAD.title, linkToCommand(DOWNLOAD.command), 'secondary')
   return [
-    `<section><header class="row"><h1 class="${result}"><span aria-hidden="true">${SIGNS[result]}</span> `,
-    `${labelHtml(headline)}</h1><p class="description">${escapeHtml(about)}</p></header>`,
+    `<section><header class="row"><h1><span class="${result}" aria-hidden="true">${SIGNS[result]}</span> `,
+    `<span class="label"><span class="${result}">${escapeHtml(headline)}</span>${qualifier && ` ${qualifier}`}</span></h1>`,
+    `<p class="description">${escapeHtml(about)}</p></header>`,
     ...causes.map(cause => causeHtml(cause, result)),
     ...remarks.map(paragraphHtml),
     actionsHtml,

@@ -1,16 +1,16 @@
 import { Range, Selection, TabInputWebview, TextEditorRevealType, Uri, ViewColumn, window, workspace } from 'vscode'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { Range as PlainRange } from '../../../server/src/api/text.ts'
-import { findDecidingSteps } from './marks.ts'
+import { listCauses } from './content.ts'
 
 /** Shows the first cause of an answer. Its file opens if no editor has it. The focus and the cursor do not move. */
 export async function revealDecidingRule(explanations: readonly Explanation[]): Promise<void> {
-  const [step] = explanations.flatMap(findDecidingSteps)
-  if (!step) return
+  const [place] = explanations.flatMap(listCauses).flatMap(cause => cause.place ?? [])
+  if (!place) return
   const editor =
-    window.visibleTextEditors.find(({ document }) => document.uri.toString() === step.uri) ??
-    (await window.showTextDocument(Uri.parse(step.uri, true), { viewColumn: besidePages(), preserveFocus: true }))
-  const range = rangeOf(step.range)
+    window.visibleTextEditors.find(({ document }) => document.uri.toString() === place.uri) ??
+    (await window.showTextDocument(Uri.parse(place.uri, true), { viewColumn: besidePages(), preserveFocus: true }))
+  const range = rangeOf(place.range)
   // VS Code treats a rule near the edge as hidden, and would scroll the first rules of a short policy out of view.
   const isVisible = editor.visibleRanges.some(visible => visible.contains(range))
   if (!isVisible) editor.revealRange(range, TextEditorRevealType.InCenterIfOutsideViewport)

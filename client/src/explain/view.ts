@@ -13,7 +13,7 @@ export interface ExplainView {
   show(): Promise<void>
 }
 
-const VIEW_ID = 'whichrule.explain'
+export const ANSWER_VIEW_ID = 'whichrule.explain'
 
 const OPTIONS = {
   enableCommandUris: [REVEAL, ...Object.values(ANSWER_COMMANDS), ...Object.values(EDIT_COMMANDS)],
@@ -54,7 +54,7 @@ export function createExplainView(
 
   context.subscriptions.push(
     window.registerWebviewViewProvider(
-      VIEW_ID,
+      ANSWER_VIEW_ID,
       { resolveWebviewView },
       { webviewOptions: { retainContextWhenHidden: true } },
     ),
@@ -64,7 +64,7 @@ export function createExplainView(
   return {
     async show() {
       if (view) view.show(true)
-      else await commands.executeCommand(`${VIEW_ID}.focus`, { preserveFocus: true })
+      else await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`, { preserveFocus: true })
     },
   }
 }

@@ -79,8 +79,9 @@ const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string => l
 export const linkToCommand = (command: string, ...parameters: unknown[]): string =>
   `command:${command}?${encodeURIComponent(JSON.stringify(parameters).replaceAll('%', '\\u0025'))}`
 
+/** It is a link, because VS Code runs a listed command only for a real click or Enter on a link. */
 export const buttonHtml = (title: string, link: string, look: 'primary' | 'secondary' = 'primary'): string =>
-  `<a class="row button ${look}" role="button" href="${escapeHtml(link)}"><span class="label">${escapeHtml(title)}</span></a>`
+  `<a class="row button ${look}" href="${escapeHtml(link)}"><span class="label">${escapeHtml(title)}</span></a>`
 
 /** A part that the user can unfold. The id finds it again after the page has changed. */
 export const foldHtml = (id: string, summaryHtml: string, bodyHtml: string, isOpen = false): string =>
@@ -137,7 +138,7 @@ details, .names td { min-width: 6.5em; }
   .matrix tr > :first-child { width: 100%; border: 0; padding-bottom: 0; }
   .matrix td, .matrix thead th + th { min-width: 1.3em; align-content: end; }
 }
-.match { color: var(--vscode-testing-iconPassed); }
+.match { color: var(--vscode-charts-green); }
 .no-match { color: var(--vscode-errorForeground); }
 .change { display: flex; gap: 0.6em; margin: 0.2em 0; }
 .change > :first-child { flex: none; font-family: var(--vscode-editor-font-family); font-weight: bold; }
@@ -152,21 +153,24 @@ ul.notes { padding-left: 1.2em; }
 summary { cursor: pointer; }
 section { max-width: 60em; padding-bottom: 0.6em; line-height: 1.4; }
 section :is(h1, p, .block, pre), section > details { margin: 0.5em 0; }
-section header p { margin-top: -0.3em; }
+section header { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 1em; margin: 0.5em 0; }
+section header :is(h1, p) { margin: 0; }
 section > details > summary, .tree .description, .edit .description { color: var(--vscode-descriptionForeground); }
 section a:not(.button) { text-decoration: none; }
 section a:not(.button):hover, .vscode-high-contrast section a:not(.button) { text-decoration: underline; }
 .block { padding-left: 0.7em; border-left: 3px solid currentcolor; }
-.for-match { border-color: var(--vscode-testing-iconPassed); }
+.for-match { border-color: var(--vscode-charts-green); }
 .for-no-match { border-color: var(--vscode-errorForeground); }
 .for-depends { border-color: var(--vscode-editorWarning-foreground); }
-h1.depends, .sign-near, .sign-depends, .side-effect { color: var(--vscode-editorWarning-foreground); }
-.sign-match { color: var(--vscode-testing-iconPassed); }
+h1 .depends, .sign-near, .sign-depends, .side-effect { color: var(--vscode-editorWarning-foreground); }
+.sign-match { color: var(--vscode-charts-green); }
 .sign-denies { color: var(--vscode-errorForeground); }
 .buttons { display: flex; flex-wrap: wrap; gap: 0.4em; }
 a.button.secondary { color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); border-color: var(--vscode-contrastBorder, var(--vscode-panel-border)); }
 .tree { margin: 0; padding-left: 1em; list-style: none; }
-.leaf { padding-left: 1.06em; }
+.tree .row { padding-left: 2.1em; text-indent: -2.1em; }
+.tree .leaf { text-indent: -1.04em; }
+.tree .label { margin-right: 0.4em; }
 .edit > details > summary .label { font-weight: bold; }
 .edit pre { padding: 0.4em 0.6em; background: var(--vscode-textCodeBlock-background); font-family: var(--vscode-editor-font-family); white-space: pre-wrap; }
 .edit :is(ins, del) { display: block; text-decoration: none; }

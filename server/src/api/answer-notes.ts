@@ -14,12 +14,18 @@ export const formatDeploymentLines = ({
   needsDownload,
 }: AboutDeployments): string[] => [
   ...(deployments.length > 0
-    ? [context === undefined ? `In ${deployments.join(', ')}` : `Read from the cluster of context ${context}`]
+    ? [
+        context === undefined
+          ? `In ${deployments.map(titleOfDeployment).join(', ')}`
+          : `Read from the cluster of context ${context}`,
+      ]
     : []),
   ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join('; ')}`] : []),
   ...notes,
   ...(needsDownload ? [DOWNLOAD_ADVICE] : []),
 ]
+
+export const titleOfDeployment = (name: string): string => (name === '.' ? 'the current folder' : name)
 
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
 

@@ -70,9 +70,9 @@ test('policies name their files, and only the direction that decides is open', (
     lines(verdictOf(explained).rows).filter(line => !line.startsWith('    ')),
     [
       'v denies ingress of db/postgres: 2 policies isolate it',
-      '  v denies db/from-shop: no rule allows it  from-shop.yaml',
+      '  v denies db/from-shop: no rule allows it · from-shop.yaml',
       '> match egress of shop/web: 1 policy isolates it',
-      '  > match shop/web-egress: allows it  web-egress.yaml',
+      '  > match shop/web-egress: allows it · web-egress.yaml',
     ],
   )
 })

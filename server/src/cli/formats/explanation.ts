@@ -1,14 +1,8 @@
-import {
-  formatDeploymentLines,
-  formatFileLine,
-  formatHeadline,
-  RESULT_OF_WORD,
-  SIGNS,
-  withPeriod,
-} from '../../api/answer-notes.ts'
+import { formatDeploymentLines, formatFileLine, formatHeadline, RESULT_OF_WORD, SIGNS } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
-import { listVisibleRows, type OutlineRow, outlineAnswer, type StepRow } from '../../api/outline.ts'
+import { type OutlineRow, outlineAnswer } from '../../api/outline.ts'
 import type { Request } from '../../api/request.ts'
+import { listSentences, type Sentence } from '../../api/sentences.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { summarizeCommand } from '../../features/query/overall.ts'
 import { createColumn } from '../../output/columns.ts'
@@ -69,40 +63,21 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
   if (explanations.length === 0) return `${paint.bold(title)}\n└ no policy ${source} applies to this request\n`
   const blocks = explanations.map(explanation => {
     const result = RESULT_OF_WORD[explanation.word]
-    const outline = outlineAnswer(explanation)
     return [
       `${paint.bold(paint.result(result, `${SIGNS[result]} ${formatHeadline(explanation)}`))}  ${title}`,
-      ...formatSentences(explanation, outline, paint, view),
+      ...listSentences(explanation).map(sentence => formatSentence(sentence, paint, view)),
       ...explanation.notes.map(toPrintableLine),
       ...formatDeploymentLines({ ...explanation, notes: [] }).map(line => paint.dim(toPrintableLine(line))),
-      ...drawn(toBranches(outline, paint, view)),
+      ...drawn(toBranches(outlineAnswer(explanation), paint, view)),
       '',
     ].join('\n')
   })
   return blocks.join('\n')
 }
 
-/** The reason and the remarks. Those that say why an end denies a connection have the place of its rule or policy. */
-function formatSentences(
-  { reason, remarks }: Explanation,
-  outline: readonly OutlineRow[],
-  paint: Paint,
-  view: View,
-): string[] {
-  const rows = listVisibleRows(outline)
-  return [reason, ...remarks].map(sentence => {
-    const line = toPrintableLine(withPeriod(sentence))
-    const denyingEnd = rows.find(({ step }) => step.cause === sentence)
-    const place = denyingEnd ? placeOf(findCauseStep(denyingEnd), view) : ''
-    return place === '' ? line : `${line}  ${paint.dim(place)}`
-  })
-}
-
-/** The rule that the cause of a denial names, or else the first policy that isolates the pod. */
-function findCauseStep(denyingEnd: StepRow): TraceStep {
-  const steps = listVisibleRows(denyingEnd.children).map(({ step }) => step)
-  const namedRule = steps.find(({ role, decides, denies }) => role === 'rule' && (decides || denies))
-  return namedRule ?? steps.find(({ role }) => role === 'policy') ?? denyingEnd.step
+function formatSentence({ text, step }: Sentence, paint: Paint, view: View): string {
+  const place = step ? placeOf(step, view) : ''
+  return place === '' ? toPrintableLine(text) : `${toPrintableLine(text)}  ${paint.dim(place)}`
 }
 
 /** Conditions are next to their rule, and groups and notes have no line of their own. */

@@ -2,11 +2,12 @@
 
 import { type ExplanationDraft, type Reason, type StepDraft, withRemarks } from '../../analyzers/explanation.ts'
 import { joinShortList } from '../../analyzers/quoting.ts'
+import { titleOfDeployment } from '../../api/answer-notes.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { capitalize } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type NamedValue, titleOfDeployment } from '../../workspace/answers/alternatives.ts'
+import type { NamedValue } from '../../workspace/answers/alternatives.ts'
 import type { Condition } from '../../workspace/answers/compare.ts'
 import { isBindingObject } from '../../workspace/choice/subjects.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'

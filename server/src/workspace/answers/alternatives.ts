@@ -2,6 +2,7 @@
 
 import type { Subject } from '../../analyzers/reads.ts'
 import { isNamedSubject } from '../../analyzers/reads.ts'
+import { titleOfDeployment } from '../../api/answer-notes.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
@@ -46,8 +47,6 @@ export function describeDifference(
   )
   return { reason: `whether ${title} is applied`, holdsIf: `${title} is ${more.length > 0 ? '' : 'not '}applied` }
 }
-
-export const titleOfDeployment = (name: string): string => (name === '.' ? 'the current folder' : name)
 
 export interface NamedValue<T> {
   value: T

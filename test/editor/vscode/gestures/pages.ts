@@ -48,7 +48,7 @@ export const pages = (page: Page) => {
   const toggleRule = async (label: string): Promise<void> => await (await findRule(label)).getByRole('img').click()
 
   /** The first visible button of the answer with this name. */
-  const answerButton = (name: string): Locator => answerPage.getByRole('button', { name }).first()
+  const answerButton = (name: string): Locator => answerPage.locator('.button:visible', { hasText: name }).first()
 
   return { answerPage, editorPage, answer, rules, clickRule, toggleRule, answerButton }
 }

@@ -29,6 +29,10 @@ const REPAIRS = [
   'port of the destination',
   'further peer',
   'further port',
+  /** It has every port, and lists several other peers. */
+  'further peer of any port',
+  /** It does not name its peers, so a further port opens to all of them. */
+  'further port for all',
   'near peer of any port',
 ] as const
 
@@ -47,12 +51,12 @@ export function findClosestNetworkRule(side: SideResult): ClosestRule | undefine
   return repairs.sort((a, b) => REPAIRS.indexOf(a.repair) - REPAIRS.indexOf(b.repair))[0]
 }
 
-/** Whether a rule fails only for its ports, or only for its peers. Without ports, one of its peers has to be near. */
+/** Whether a rule fails only for its ports, or only for its peers. Without ports, it has to list several peers or a near one. */
 export function isNearMiss(evaluation: NetworkPolicyRuleResult, side: SideResult): boolean {
   const { rule, ports, matches, peerMatches, portMatches } = evaluation
   if (matches !== false || side.ruling || rule.action !== undefined || rule.noMatch !== undefined) return false
   if (portMatches === false) return peerMatches !== false && !isOnlyForDns(evaluation, side)
-  return ports.length > 0 || findNearPeer(evaluation, side) !== undefined
+  return ports.length > 0 || rule.peers.length > 1 || findNearPeer(evaluation, side) !== undefined
 }
 
 /** Nearly every policy has a rule that allows DNS to any destination. Nobody would add another port to it. */
@@ -93,7 +97,7 @@ function classifyPortRepair({ rule }: NetworkPolicyRuleResult, evaluated: SideRe
   const isSimilar = (written: number | string | undefined) =>
     typeof written === 'number' && editDistance(`${written}`, `${port.port}`, 1) !== undefined
   if (rule.ports.some(written => isSimilar(written.port))) return 'slip'
-  if (!namesItsPeers(rule)) return 'further port'
+  if (!namesItsPeers(rule)) return 'further port for all'
   if (hasOnlyUndeclaredPorts(rule, destinationOfSide(evaluated))) return 'unused port'
   return side === 'egress' ? 'port of the destination' : 'further port'
 }
@@ -114,7 +118,7 @@ function classifyPeerRepair(evaluation: NetworkPolicyRuleResult, side: SideResul
   const isUnused = ({ peer }: PeerResult) => isPeerWithoutPods(peer, target)
   if (peers.some(peer => misspellsOtherEnd(peer, side) && (peer.cause.type !== 'pod-labels' || isUnused(peer))))
     return 'slip'
-  if (ports.length === 0) return 'near peer of any port'
+  if (ports.length === 0) return peers.length > 1 ? 'further peer of any port' : 'near peer of any port'
   if (peers.some(peer => isNearPeer(peer, side.otherEnd))) return 'near peer'
   return peers.some(isUnused) ? 'unused peer' : 'further peer'
 }

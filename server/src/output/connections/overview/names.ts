@@ -2,13 +2,13 @@ import { groupBy } from '../../../base/group-by.ts'
 import { countInWords, listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
 import type { Peer } from './connections.ts'
 
-/** Names peers in a few words. Inside the namespace `within`, the names leave it out. */
-export type NamePeers = (peers: readonly Peer[], within?: string) => string
+/** Names peers in a few words. */
+export type NamePeers = (peers: readonly Peer[]) => string
 
 /** "shop/web, db/*", "12 namespaces", "shop/web, shop/cart, db/* and 5 more". */
 export function createPeerNamer(workloads: readonly Peer[]): NamePeers {
   const peersByNamespace = groupBy(workloads, ({ namespace }) => namespace)
-  return (peers, within) => {
+  return peers => {
     const groups = Array.from(
       groupBy(peers, ({ namespace }) => namespace),
       ([namespace, members]) => ({
@@ -19,10 +19,9 @@ export function createPeerNamer(workloads: readonly Peer[]): NamePeers {
     )
     if (groups.length > PHRASES_LIMIT.most && groups.every(({ isWhole }) => isWhole))
       return countInWords(groups.length, 'namespace')
-    const names = groups.flatMap(({ namespace, titles, isWhole }) => {
-      if (isWhole && titles.length > 2) return within ? `all ${titles.length} workloads` : `${namespace}/*`
-      return within ? titles.map(title => title.slice(within.length + 1)) : titles
-    })
+    const names = groups.flatMap(({ namespace, titles, isWhole }) =>
+      isWhole && titles.length > 2 ? `${namespace}/*` : titles,
+    )
     return listFirstTexts(names, PHRASES_LIMIT)
   }
 }

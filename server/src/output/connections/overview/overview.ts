@@ -87,17 +87,17 @@ const listSources = (connections: readonly PeerConnection[]): Peer[] => sortPeer
 
 const listDestinations = (connections: readonly PeerConnection[]): Peer[] => sortPeers(connections.map(({ to }) => to))
 
-function describeEnds(connections: readonly PeerConnection[], namePeers: NamePeers, within?: string): string {
-  const sources = namePeers(listSources(connections), within)
+function describeEnds(connections: readonly PeerConnection[], namePeers: NamePeers): string {
+  const sources = namePeers(listSources(connections))
   const isToItself = connections.every(({ from, to }) => from === to && from.members.length === 1)
-  const destinations = isToItself ? 'its own pods' : namePeers(listDestinations(connections), within)
-  return `${within ? `${within}: ` : ''}${sources} → ${destinations}`
+  const destinations = isToItself ? 'its own pods' : namePeers(listDestinations(connections))
+  return `${sources} → ${destinations}`
 }
 
-function listAllowedRows(allowed: readonly PeerConnection[], namePeers: NamePeers, within?: string): OverviewRow[] {
+function listAllowedRows(allowed: readonly PeerConnection[], namePeers: NamePeers): OverviewRow[] {
   return mergeConnections(allowed, portsOf).map(connections => ({
     type: 'allowed',
-    text: describeEnds(connections, namePeers, within),
+    text: describeEnds(connections, namePeers),
     ports: portsOf(connections[0]),
     connections,
   }))
@@ -122,7 +122,7 @@ function listInsideRows(
     ...Array.from(flatByPorts, ([ports, flatNamespaces]) => toFlatRow(flatNamespaces, ports)),
     ...namespaces
       .filter(pairs => !isFlatNamespace(pairs))
-      .flatMap(pairs => listAllowedRows(pairs.filter(isListed), namePeers, pairs[0]?.from.namespace)),
+      .flatMap(pairs => listAllowedRows(pairs.filter(isListed), namePeers)),
   ]
 }
 

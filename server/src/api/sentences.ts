@@ -1,0 +1,28 @@
+/** The sentences below a verdict, which the terminal and the editor show in the same order. */
+
+import { withPeriod } from './answer-notes.ts'
+import type { Explanation, TraceStep } from './explanation.ts'
+import { listVisibleRows, outlineAnswer, type StepRow } from './outline.ts'
+
+export interface Sentence {
+  text: string
+  /** If the sentence says why an end denies a connection: the rule or policy that it is about. */
+  step?: TraceStep
+}
+
+/** Returns the reason and then the remarks, each with its period. */
+export function listSentences(explanation: Explanation): [Sentence, ...Sentence[]] {
+  const rows = listVisibleRows(outlineAnswer(explanation))
+  const withStep = (sentence: string): Sentence => {
+    const denyingEnd = rows.find(({ step }) => step.cause === sentence)
+    return { text: withPeriod(sentence), ...(denyingEnd && { step: findCauseStep(denyingEnd) }) }
+  }
+  return [withStep(explanation.reason), ...explanation.remarks.map(withStep)]
+}
+
+/** The rule that the cause of a denial names, or else the first policy that isolates the pod. */
+function findCauseStep(denyingEnd: StepRow): TraceStep {
+  const steps = listVisibleRows(denyingEnd.children).map(({ step }) => step)
+  const namedRule = steps.find(({ role, decides, denies }) => role === 'rule' && (decides || denies))
+  return namedRule ?? steps.find(({ role }) => role === 'policy') ?? denyingEnd.step
+}
