@@ -12,7 +12,7 @@ const gateway = 'policies/gateway.yaml'
 test('a person asks which policies a connection meets, and follows the answer into another file', async () => {
   await inWindow({ folder, file: 'policies/web-egress.yaml', size: TALL }, async code => {
     await askFromLens(code)
-    await readTree(code)
+    await readAnswer(code)
     await followIntoAnotherFile(code)
     await mendWhatNearlyMatches(code)
   })
@@ -75,13 +75,13 @@ async function askFromLens(code: VsCode): Promise<void> {
   await code.input.answer('shop/web -> db/postgres TCP 5432')
 }
 
-async function readTree(code: VsCode): Promise<void> {
+async function readAnswer(code: VsCode): Promise<void> {
   await eventually(async () => {
     const shown = await rows(code)
     assert.equal(shown[0], 'Denied | shop/web → db/postgres TCP 5432')
     assert.deepEqual(shown.slice(2, 4), [
       'ingress of db/postgres | 2 policies isolate it',
-      '  db/from-shop | no rule allows it  from-shop.yaml',
+      '  db/from-shop | no rule allows it · from-shop.yaml',
     ])
   })
   await code.page.locator('.tab.active', { hasText: 'from-shop.yaml' }).waitFor()

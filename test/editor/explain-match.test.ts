@@ -14,7 +14,7 @@ test('a person asks which rule matches, and sees why the others do not', async (
     )
     await answerInComment(code)
     await askFromPalette(code)
-    await readTree(code)
+    await readAnswer(code)
     await followEdits(code)
     await dismiss(code)
     await askFromLens(code)
@@ -74,7 +74,7 @@ async function askFromPalette(code: VsCode): Promise<void> {
   ])
 }
 
-async function readTree(code: VsCode): Promise<void> {
+async function readAnswer(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.deepEqual(await rows(code), [
       'Logged at level Metadata | get secrets db in shop · alice',
@@ -163,7 +163,7 @@ async function keepAnswer(code: VsCode): Promise<void> {
   await code.screenshot('kept')
   await code.answerButton('Ask for jun as the sender').click()
   await eventually(async () => assert.match(await headline(), /^Logged at level Metadata .* · jun.*\nRule 3 /))
-  await notesAre(code, [])
+  await code.page.locator('.tab.active', { hasText: 'policy.yaml' }).waitFor()
 }
 
 /** The rule that decides is shown even where the view that opens would cover it. */

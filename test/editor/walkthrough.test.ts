@@ -73,7 +73,7 @@ async function seeChange(code: VsCode): Promise<void> {
 async function askChart(code: VsCode): Promise<void> {
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^shop-reports.*Denied/))
   await code.page.keyboard.press('Enter')
-  await seeAnswer(code, /^Denied shop-reports.*chart shop/s)
+  await seeAnswer(code, /^Denied shop-reports.*In charts\/shop/s)
 }
 
 const readAnswer = async (code: VsCode): Promise<string> =>

@@ -20,7 +20,7 @@ import { completeSteps } from '../walkthrough/steps.ts'
 import { createRequestPrompt, findExplainTargetAtCursor } from './asking.ts'
 import type { FollowUp } from './content.ts'
 import { registerExplainDecorations } from './decorate.ts'
-import { canAllow, canLog, type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
+import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
 import { offerExplainingText } from './from-text.ts'
 import { formatPinComment } from './pin.ts'
 import { revealDecidingRule, revealRange } from './reveal.ts'
@@ -85,8 +85,6 @@ function setContexts(explained: Explained | undefined): void {
   const language = workspace.textDocuments.find(({ uri }) => uri.toString() === explained?.uri)?.languageId
   commands.executeCommand('setContext', 'whichrule.explaining', explained !== undefined)
   commands.executeCommand('setContext', 'whichrule.canPin', language === 'yaml' || language === 'helm')
-  commands.executeCommand('setContext', 'whichrule.canAllow', explained !== undefined && canAllow(explained))
-  commands.executeCommand('setContext', 'whichrule.canLog', explained !== undefined && canLog(explained))
   if (explained) completeSteps(explained.request, visibleExplanations(explained))
 }
 

@@ -107,9 +107,13 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
 /** What to show first: the rules that match. If nothing is allowed, near misses and what denies the request. */
 export function findDecidingSteps(explanation: Explanation): TraceStep[] {
   const steps = findMarkedSteps(explanation)
-  const order =
-    explanation.word === 'Denied' ? [isDenial, isNamedRule, isNear, isMiss, isMatch] : [isMatchingRule, isNear, isMatch]
-  return order.flatMap(isFirst => steps.filter(isFirst))
+  if (explanation.word !== 'Denied') return [isMatchingRule, isNear, isMatch].flatMap(isFirst => steps.filter(isFirst))
+  // A binding only fails because of its role, and the role is what has to change.
+  const innermost = steps.filter(step => !step.steps?.some(inner => isMiss(inner) && steps.includes(inner)))
+  return [
+    ...[isDenial, isNamedRule].flatMap(isFirst => steps.filter(isFirst)),
+    ...[isNear, isMiss, isMatch].flatMap(isFirst => innermost.filter(isFirst)),
+  ]
 }
 
 /** A subject or a pod without policies also matches, but neither has conditions or an effect to tell. */
