@@ -59,7 +59,7 @@ async function fix(code: VsCode): Promise<void> {
     const [verdict = '', ...steps] = await rows(code)
     assert.match(verdict, /^Allowed/)
     assert.deepEqual(steps.slice(-4), [
-      '    Role edge/app-intent | the annotation allows the bucket  app-intent.yaml',
+      '    Role edge/app-intent | the annotation allows the bucket · app-intent.yaml',
       '      mwan3rules | matches the resource and the bucket',
       '        app-intent | matches the bucket',
       '      1 other rule | does not match',

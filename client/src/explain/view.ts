@@ -63,8 +63,8 @@ export function createExplainView(
   )
   return {
     async show() {
-      if (view) view.show(true)
-      else await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`, { preserveFocus: true })
+      // `view.show` does not tell when the view has taken its room from the editor.
+      await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`, { preserveFocus: true })
     },
   }
 }
