@@ -27,6 +27,7 @@ export function editsHtml({ edits, reason }: AllowResult): string {
   return edits.map(editHtml).join('') + reasonHtml
 }
 
+/** The buttons come before the lines, so that Apply is never in view without what the edit opens. */
 function editHtml(edit: Edit, index: number): string {
   const [title = '', ...sideEffects] = edit.title.split('. ')
   const hunks = listHunks(edit)
@@ -34,12 +35,12 @@ function editHtml(edit: Edit, index: number): string {
   const summary = `<span class="label">${escapeHtml(title)}</span> <span class="description">· ${size}</span>`
   const body = [
     ...sideEffects.map(sentence => `<p class="side-effect">${escapeHtml(withPeriod(sentence))}</p>`),
-    ...hunks.map(hunkHtml),
     '<p class="buttons">',
     buttonHtml('Apply', linkToCommand(EDIT_COMMANDS.apply, index)),
     buttonHtml('Open Diff', linkToCommand(EDIT_COMMANDS.openDiff, index), 'secondary'),
     buttonHtml('Cancel', linkToCommand(EDIT_COMMANDS.cancel), 'secondary'),
     '</p>',
+    ...hunks.map(hunkHtml),
   ]
   return `<div class="edit">${foldHtml(`edit ${index} ${edit.title}`, summary, body.join(''), index === 0)}</div>`
 }
@@ -56,12 +57,31 @@ function listFileHunks({ uri, before, edits }: EditedFile, name: string): Hunk[]
     return [{ placeHtml: escapeHtml(`New file ${name}`), removed: [], added }]
   }
   const oldLines = linesOf(before)
-  return edits.map(({ range, newText }) => ({
-    placeHtml: sentencePartHtml({ text: formatFileLine(name, range), place: { uri, range } }),
-    removed: oldLines.slice(range.start.line, range.end.line + (range.end.character > 0 ? 1 : 0)),
-    added: linesOf(newText),
-  }))
+  return edits.map(({ range, newText }) => {
+    const removed = oldLines.slice(range.start.line, range.end.line + (range.end.character > 0 ? 1 : 0))
+    const linesAbove = oldLines.slice(0, range.start.line)
+    return {
+      placeHtml: sentencePartHtml({ text: formatFileLine(name, range), place: { uri, range } }),
+      removed,
+      added: removed.length > 0 ? linesOf(newText) : alignInsertion(linesOf(newText), linesAbove),
+    }
+  })
 }
+
+/**
+ * Makes inserted lines start with their object or item. If they end like the lines above them, the same insertion can
+ * also start further up. As in Git's indent heuristic, the least indented start wins.
+ */
+function alignInsertion(added: readonly string[], linesAbove: readonly string[]): string[] {
+  let best = [...added]
+  for (let shift = 1; shift < added.length && added.at(-shift) === linesAbove.at(-shift); shift++) {
+    const shifted = [...added.slice(-shift), ...added.slice(0, -shift)]
+    if (indentOf(shifted) <= indentOf(best)) best = shifted
+  }
+  return best
+}
+
+const indentOf = ([first = '']: readonly string[]): number => first.search(/\S|$/)
 
 const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/))
 

@@ -4,6 +4,7 @@ import {
   formatDeploymentLines,
   formatFileLine,
   formatHeadline,
+  listSetValues,
   RESULT_OF_WORD,
   withoutClusterDifference,
   withPeriod,
@@ -13,6 +14,7 @@ import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/sr
 import { listSentences } from '../../../server/src/api/sentences.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { isGoFile } from '../../../server/src/base/file-names.ts'
+import { listAnd } from '../../../server/src/base/wording.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
 import { withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
@@ -96,7 +98,7 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
 function toVerdict(explanation: Explanation, about: string, canDownload: boolean): Verdict {
   const { notes, hasButton } = withDownloadButton(formatDeploymentLines({ ...explanation, notes: [] }), canDownload)
   const causes = listCauses(explanation)
-  const sentences = [...explanation.remarks, ...explanation.notes].map(withPeriod)
+  const sentences = [...explanation.remarks, ...describeSetValues(explanation), ...explanation.notes].map(withPeriod)
   return {
     result: RESULT_OF_WORD[explanation.word],
     headline: formatHeadline(explanation),
@@ -108,6 +110,12 @@ function toVerdict(explanation: Explanation, about: string, canDownload: boolean
     notes,
     rows: stepRows(explanation),
   }
+}
+
+/** An open template is switched on. The verdict can then differ from that of the defaults, so this is not folded. */
+function describeSetValues(explanation: Explanation): string[] {
+  const values = listSetValues(explanation)
+  return values.length > 0 ? [`This is with ${listAnd(values)}`] : []
 }
 
 function chooseQualifier({ kind, word, outcome }: Explanation): string {

@@ -127,7 +127,7 @@ details, .names td { min-width: 6.5em; }
   .matrix th + th span { writing-mode: vertical-rl; rotate: 180deg; }
 }
 @media (max-width: 420px) {
-  .wide, :is(.names, .levels) thead { display: none; }
+  :is(.names, .levels) thead { display: none; }
   :is(.names, .levels) tr { display: flex; flex-wrap: wrap; }
   :is(.names, .levels) td:first-child { width: 100%; border: 0; padding-bottom: 0; }
   :is(.names, .levels) td + td { flex: 1 0 auto; width: auto; }
@@ -172,7 +172,7 @@ a.button.secondary { color: var(--vscode-button-secondaryForeground); background
 .tree .leaf { text-indent: -1.04em; }
 .tree .label { margin-right: 0.4em; }
 .edit > details > summary .label { font-weight: bold; }
-.edit pre { padding: 0.4em 0.6em; background: var(--vscode-textCodeBlock-background); font-family: var(--vscode-editor-font-family); white-space: pre-wrap; }
-.edit :is(ins, del) { display: block; text-decoration: none; }
+.edit pre { padding: 0.4em 0.6em; background: var(--vscode-textCodeBlock-background); font-family: var(--vscode-editor-font-family); }
+.edit :is(ins, del) { display: block; width: max-content; text-decoration: none; }
 .spoken { position: absolute; clip-path: inset(50%); margin: 0; top: 0; }
 `

@@ -2,6 +2,7 @@ import {
   type CancellationToken,
   CancellationTokenSource,
   type ExtensionContext,
+  TabInputWebview,
   ViewColumn,
   type WebviewPanel,
   window,
@@ -57,7 +58,7 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
     timer = setTimeout(refresh, TYPING_PAUSE)
   }
   const open = (title: string): WebviewPanel => {
-    const column = { viewColumn: ViewColumn.Beside, preserveFocus: true }
+    const column = { viewColumn: findColumnOfPages() ?? ViewColumn.Beside, preserveFocus: true }
     const options = {
       enableCommandUris: [REVEAL, ...commands],
       enableFindWidget: true,
@@ -92,6 +93,12 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
     },
   }
 }
+
+/** Pages share one column, because a third one is too narrow to read. */
+const findColumnOfPages = (): ViewColumn | undefined =>
+  window.tabGroups.all.find(
+    ({ activeTab }) => activeTab?.input instanceof TabInputWebview && activeTab.input.viewType.includes('whichrule'),
+  )?.viewColumn
 
 /** Unpredictable, so that only our styles and scripts can have it. */
 export const newNonce = (): string =>

@@ -75,7 +75,7 @@ function grantHtml(holder: Holder): string {
   const rule = countRuleFromOne(holder.by)
   const text = where.filter(Boolean).join(' ')
   const link = linkHtml(escapeHtml(text), holder, `${text}: ${rule}, ${formatBindingVia(holder)}`)
-  return `${link} <span class="notes wide">${escapeHtml(rule)}</span>`
+  return `${link} <span class="notes">${escapeHtml(rule)}</span>`
 }
 
 const notesOf = ({ leftOut, dependsOn, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [

@@ -25,6 +25,11 @@ export const formatDeploymentLines = ({
   ...(needsDownload ? [DOWNLOAD_ADVICE] : []),
 ]
 
+/** The values that the assumptions name as set: "chart shop with values.yaml + rbac.create=true, …" has ["rbac.create=true"]. */
+export const listSetValues = ({ assumptions }: Pick<AboutDeployments, 'assumptions'>): string[] => [
+  ...new Set(assumptions.flatMap(assumption => assumption.match(/(?<= \+ )\S+=\S*?(?= \+ |, release )/g) ?? [])),
+]
+
 export const titleOfDeployment = (name: string): string => (name === '.' ? 'the current folder' : name)
 
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'

@@ -71,6 +71,13 @@ describe('in a chart', () => {
     assert.ok(Object.values(written(files, 'news/web -> news/db 8080'))[0]?.includes(`${rule}  - from:`))
   })
 
+  it('says that an address in a template applies to all users', () => {
+    const workspace = openWorkspace(sourcesOf(chart(workload('db') + workload('web') + denyAll('db'))))
+    const titleFor = (source: string) => workspace.allow(`${source} -> db 8080`).edits[0]?.title ?? ''
+    assert.match(titleFor('10.1.2.3'), /fixed for every user of the chart/)
+    assert.doesNotMatch(titleFor('web'), /^$|every user/)
+  })
+
   it('adds a template instead of changing all objects of a range', () => {
     const objects = `---\n${role(PODS)}---\n${binding('blog-web')}`
     const files = { ...chart(`{{- range list 1 }}\n${objects}{{- end }}\n`), 'chart/templates/account.yaml': '' }

@@ -120,8 +120,26 @@ test('an edit shows the lines that go and come, without their indentation', () =
   })
   assert.equal(
     html.replaceAll(/(<[^>]*>\s*)+/g, '|'),
-    '|Change b|· 2 lines|Also opens c.|a.yaml:2|- b: 1|+ b: 2|Apply|Open Diff|Cancel|',
+    '|Change b|· 2 lines|Also opens c.|Apply|Open Diff|Cancel|a.yaml:2|- b: 1|+ b: 2|',
   )
+})
+
+test('an inserted object is shown from its start', () => {
+  const start = { line: 2, character: 0 }
+  const edits = [{ range: { start, end: start }, newText: '  name: new\n---\nmetadata:\n' }]
+  const file = { uri: 'file:///a.yaml', before: '---\nmetadata:\n  name: old\n', after: '', edits }
+  const html = editsHtml({ edits: [{ title: 'Add', files: [file], objects: undefined }], reason: undefined })
+  assert.match(html.replaceAll(/(<[^>]*>)+/g, '|'), /\|\+ ---\|\+ metadata:\|\+ {3}name: new\|$/)
+})
+
+test('if both ends deny a connection, each has a cause with its line', () => {
+  const verdict = verdictOf(askIn('connections', 'shop/web -> db/postgres TCP 22'))
+  assert.equal(verdict.qualifier, 'at both ends')
+  assert.deepEqual(
+    verdict.causes.map(({ place }) => place?.name.split(':')[0]),
+    ['web-egress.yaml', 'from-shop.yaml'],
+  )
+  assert.deepEqual(verdict.remarks, [])
 })
 
 test.each([

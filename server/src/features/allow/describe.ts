@@ -10,12 +10,13 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { isSwitchedOn } from '../../workspace/deployment.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import { findOtherDenyingDeployments } from './question.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 import { findUnstatedEffects } from './verified-edit.ts'
 
 /** Puts a verified edit into words: what it does, where it applies, what else it allows, and the dangers of that. */
-export function* describeEdit(edit: VerifiedEdit, { questions, options }: Search): Task<AllowEdit> {
+export function* describeEdit(edit: VerifiedEdit, { start, questions, options }: Search): Task<AllowEdit> {
   const { texts, printed, remedies, alsoOpens } = edit
   const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]
   const denied = questions.filter(({ copy }) => copy)
@@ -28,6 +29,7 @@ export function* describeEdit(edit: VerifiedEdit, { questions, options }: Search
     ...remediesInWords(remedies),
     ...Array.from(switches, title => `This applies with ${title}`),
     ...sentenceAbout('It changes', yield* changedDeployments(edit), otherCopies.length > 0 ? 1 : 2),
+    ...(addsAddressToTemplate(edit, start.snapshot) ? ['The address is then fixed for every user of the chart'] : []),
     ...sentenceAbout('It also allows', effectsInWords(findUnstatedEffects(edit))),
     ...dangersIn(sideChanges)
       .filter(danger => !dangersIn(remedies).includes(danger))
@@ -42,6 +44,16 @@ export function* describeEdit(edit: VerifiedEdit, { questions, options }: Search
     subjectCount: new Set(edit.senders).size,
     ...(otherCopies.length > 0 && { otherCopies }),
   }
+}
+
+/** An address belongs to one installation, and the users of a chart cannot change its templates. */
+function addsAddressToTemplate({ texts }: VerifiedEdit, before: Snapshot): boolean {
+  const countRanges = (text = '') => text.match(/\bcidr"?:/g)?.length ?? 0
+  return [...texts].some(([uri, text]) => {
+    const path = resolvePath(uri)
+    const isTemplate = before.project().charts.isOfChart(path) && path.includes('/templates/')
+    return isTemplate && countRanges(text) > countRanges(before.files.get(uri)?.text())
+  })
 }
 
 const sentenceAbout = (start: string, items: readonly string[], fewest = 1): string[] =>
