@@ -76,12 +76,12 @@ function alignInsertion(added: readonly string[], linesAbove: readonly string[])
   let best = [...added]
   for (let shift = 1; shift < added.length && added.at(-shift) === linesAbove.at(-shift); shift++) {
     const shifted = [...added.slice(-shift), ...added.slice(0, -shift)]
-    if (indentOf(shifted) <= indentOf(best)) best = shifted
+    if (indentOf(shifted[0]) <= indentOf(best[0])) best = shifted
   }
   return best
 }
 
-const indentOf = ([first = '']: readonly string[]): number => first.search(/\S|$/)
+const indentOf = (line = ''): number => line.search(/\S|$/)
 
 const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/))
 
@@ -90,8 +90,12 @@ function hunkHtml({ placeHtml, removed, added }: Hunk): string {
   const indents = [...removed, ...added].map(line => line.search(/\S/)).filter(indent => indent >= 0)
   const shared = Math.min(...indents)
   const lines = [
-    ...removed.map(line => `<del class="closes">- ${escapeHtml(line.slice(shared))}</del>`),
-    ...added.map(line => `<ins class="opens">+ ${escapeHtml(line.slice(shared))}</ins>`),
+    ...removed.map(line => `<del class="closes">${lineHtml('-', line.slice(shared))}</del>`),
+    ...added.map(line => `<ins class="opens">${lineHtml('+', line.slice(shared))}</ins>`),
   ]
   return `<p>${placeHtml}</p><pre>${lines.join('')}</pre>`
 }
+
+/** The indentation is an element of its own, so that a long line wraps below its text. */
+const lineHtml = (sign: string, line: string): string =>
+  `<span class="indent">${sign} ${line.slice(0, indentOf(line))}</span>${escapeHtml(line.trimStart())}`

@@ -108,10 +108,11 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
 export function findDecidingSteps(explanation: Explanation): TraceStep[] {
   const steps = findMarkedSteps(explanation)
   if (explanation.word !== 'Denied') return [isMatchingRule, isNear, isMatch].flatMap(isFirst => steps.filter(isFirst))
-  // A binding only fails because of its role, and the role is what has to change.
+  // If a binding only fails because of its role, the role is what has to change.
   const innermost = steps.filter(step => !step.steps?.some(inner => isMiss(inner) && steps.includes(inner)))
   return [
     ...[isDenial, isNamedRule].flatMap(isFirst => steps.filter(isFirst)),
+    ...steps.filter(step => step.decides && !step.steps?.some(inner => inner.decides)),
     ...[isNear, isMiss, isMatch].flatMap(isFirst => innermost.filter(isFirst)),
   ]
 }

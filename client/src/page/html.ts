@@ -173,6 +173,7 @@ a.button.secondary { color: var(--vscode-button-secondaryForeground); background
 .tree .label { margin-right: 0.4em; }
 .edit > details > summary .label { font-weight: bold; }
 .edit pre { padding: 0.4em 0.6em; background: var(--vscode-textCodeBlock-background); font-family: var(--vscode-editor-font-family); }
-.edit :is(ins, del) { display: block; width: max-content; text-decoration: none; }
+.edit :is(ins, del) { display: flex; white-space: pre-wrap; text-decoration: none; }
+.indent { flex: none; white-space: pre; }
 .spoken { position: absolute; clip-path: inset(50%); margin: 0; top: 0; }
 `

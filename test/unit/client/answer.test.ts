@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { editsHtml } from '../../../client/src/allow/page.ts'
-import { buildAnswerContent, type TreeRow, type Verdict } from '../../../client/src/explain/content.ts'
+import { buildAnswerContent, listCauses, type TreeRow, type Verdict } from '../../../client/src/explain/content.ts'
 import { type Explained, toExplainedState } from '../../../client/src/explain/explained.ts'
 import { fileNameOfUri, shortestUniqueFileNames } from '../../../client/src/explain/file-names.ts'
 import { answerHtml } from '../../../client/src/explain/page.ts'
@@ -120,7 +120,7 @@ test('an edit shows the lines that go and come, without their indentation', () =
   })
   assert.equal(
     html.replaceAll(/(<[^>]*>\s*)+/g, '|'),
-    '|Change b|· 2 lines|Also opens c.|Apply|Open Diff|Cancel|a.yaml:2|- b: 1|+ b: 2|',
+    '|Change b|· 2 lines|Also opens c.|Apply|Open Diff|Cancel|a.yaml:2|- |b: 1|+ |b: 2|',
   )
 })
 
@@ -129,7 +129,24 @@ test('an inserted object is shown from its start', () => {
   const edits = [{ range: { start, end: start }, newText: '  name: new\n---\nmetadata:\n' }]
   const file = { uri: 'file:///a.yaml', before: '---\nmetadata:\n  name: old\n', after: '', edits }
   const html = editsHtml({ edits: [{ title: 'Add', files: [file], objects: undefined }], reason: undefined })
-  assert.match(html.replaceAll(/(<[^>]*>)+/g, '|'), /\|\+ ---\|\+ metadata:\|\+ {3}name: new\|$/)
+  assert.match(html.replaceAll(/<[^>]*>/g, ''), /\+ ---\+ metadata:\+ {3}name: new$/)
+})
+
+test.each([
+  ['shop', 'role.yaml'],
+  ['db', 'binding.yaml'],
+])('a request in %s leads to %s', (namespace, fileName) => {
+  const start = 'apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: web, namespace: shop}\n'
+  const binding = `${start}kind: RoleBinding\nroleRef: {kind: Role, name: web}\nsubjects: [{kind: User, name: jun}]\n`
+  const files = [
+    { uri: 'file:///binding.yaml', text: binding },
+    {
+      uri: 'file:///role.yaml',
+      text: `${start}kind: Role\nrules: [{apiGroups: [apps], resources: [deployments], verbs: [get]}]\n`,
+    },
+  ]
+  const [cause] = explain(files, `delete pods -n ${namespace} --as jun`).flatMap(listCauses)
+  assert.equal(cause?.place?.uri, `file:///${fileName}`)
 })
 
 test('if both ends deny a connection, each has a cause with its line', () => {

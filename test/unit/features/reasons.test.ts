@@ -149,3 +149,10 @@ test('what a mount lacks comes first in its tree', () => {
   assert.deepEqual(first(answerTo(request, '1.34')), ['kube-apiserver 1.34', 'fsGroup 2000'])
   assert.deepEqual(first(answerWith(request, ...withoutTokens)), ['tokens', 'fsGroup 2000'])
 })
+
+test('a list of other peers is closer than a rule whose port would open to all', () => {
+  const peers = ['api', 'cache'].map(app => `{podSelector: {matchLabels: {name: ${app}}}}`).join(', ')
+  const egress = `policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}}], ports: [{port: 443}]}, {to: [${peers}]}]`
+  const { reason } = answerTo('shop/web -> shop/db 5432', '1.36', [pod('web'), pod('db'), policy('web', egress)])
+  assert.equal(reason, 'Egress rule 2 of shop/web allows every port, but not to shop/db')
+})

@@ -88,6 +88,7 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
     reason,
     at: rule ? atEntry(rule.rule.path) : atValue([...role.model.metadata.path, 'name']),
     object: rule?.from ? rule.from.object : role.object,
+    ...(isClosest && { decides: true }),
     ...(steps.length > 0 && { steps: steps.map(step => ({ object: role.object, ...step })) }),
   }
 }
