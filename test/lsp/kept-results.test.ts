@@ -48,5 +48,6 @@ test('A NetworkPolicy and a policy of another kind are checked again after a cha
     `apiVersion: policy.networking.k8s.io/v1alpha2\nkind: ClusterNetworkPolicy\nmetadata: {name: a}\nspec: {tier: Admin, priority: ${priority}, subject: {namespaces: {}}}\n`
   assert.deepEqual(keptAfter(own(1), admin(1), admin(2)), [false])
   assert.deepEqual(keptAfter(admin(1), own(1), own(2)), [false])
-  assert.deepEqual(keptAfter(own(1), own(1).replace('shop', 'lab'), own(2).replace('shop', 'lab')), [true])
+  assert.deepEqual(keptAfter(own(1), own(1).replace('shop', 'lab'), own(2).replace('shop', 'lab')), [false])
+  assert.deepEqual(keptAfter(own(1), admin(1), `# a note\n${admin(1)}`), [true])
 })

@@ -10,7 +10,7 @@ import { startClient, type TestClient, VSCODE } from './client.ts'
 const KUSTOMIZATION = 'file:///work/kustomization.yaml'
 const URIS = [...['a', 'b', 'c'].map(name => `file:///work/${name}.yaml`), KUSTOMIZATION]
 
-/** Without refreshes, each answer is complete. */
+/** Without refreshes, each answer waits for the pause, and is complete. */
 const WAITS = { ...VSCODE, workspace: { ...VSCODE.workspace, diagnostics: {} } }
 
 const EXPECTATIONS = [

@@ -47,11 +47,10 @@ test('A rule that is being written hides no others until the file is saved, and 
   const asked = client.asked.length
   await client.connection.sendNotification(DidSaveTextDocumentNotification.type, { textDocument: { uri: URI } })
   assert.deepEqual(await codes(client), HIDES)
-  assert.deepEqual(client.asked.slice(asked), [
-    'workspace/diagnostic/refresh',
-    'workspace/codeLens/refresh',
-    'workspace/inlayHint/refresh',
-  ])
+  assert.deepEqual(
+    [...new Set(client.asked.slice(asked))],
+    ['workspace/diagnostic/refresh', 'workspace/codeLens/refresh', 'workspace/inlayHint/refresh'],
+  )
 })
 
 test('It is finished when the cursor is on another line', async () => {

@@ -29,14 +29,10 @@ export interface PanelSource<Q> {
   html(question: Q, nonce: string, token: CancellationToken): Promise<string | undefined>
 }
 
-/** The page is updated when no one has typed for this many milliseconds. */
-const TYPING_PAUSE = 400
-
 export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
   const { context, server, viewType, commands = [], hasScript = false, html } = source
   let panel: WebviewPanel | undefined
   let question: { asked: Q } | undefined
-  let timer: ReturnType<typeof setTimeout> | undefined
   // The same for all pages, so that VS Code does not load a page again that has not changed.
   const nonce = newNonce()
 
@@ -48,14 +44,10 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
     const page = await html(question.asked, nonce, asking.token)
     if (panel && page !== undefined) panel.webview.html = page
   })
-  /** The server works on one answer at a time, so an outdated one is canceled. */
+  /** An outdated answer is canceled. The server only starts the next at a pause in typing. */
   const refresh = (): Promise<void> => {
     asking?.cancel()
     return ask()
-  }
-  const refreshSoon = () => {
-    clearTimeout(timer)
-    timer = setTimeout(refresh, TYPING_PAUSE)
   }
   const open = (title: string): WebviewPanel => {
     const column = { viewColumn: findColumnOfPages() ?? ViewColumn.Beside, preserveFocus: true }
@@ -76,11 +68,10 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
   }
 
   context.subscriptions.push(
-    server.onDidChangeAnswers(refreshSoon),
+    server.onDidChangeAnswers(refresh),
     workspace.onDidChangeTextDocument(({ document }) => {
-      if (panel && isSentToServer(document)) refreshSoon()
+      if (panel && isSentToServer(document)) refresh()
     }),
-    { dispose: () => clearTimeout(timer) },
     { dispose: () => panel?.dispose() },
   )
   return {

@@ -72,7 +72,7 @@ import type { Session } from './session.ts'
 
 /** Connects each request about a file or the workspace to its handler. */
 export function registerFileRequests({ answer, answerText, answerItem }: Requests, session: Session): void {
-  answer(DocumentDiagnosticRequest.type, createPullDiagnosticsHandler(session))
+  answer(DocumentDiagnosticRequest.type, createPullDiagnosticsHandler(session), 'recent files')
   answerText(HoverRequest.type, null, handleHover, 'recent files')
   answerText(DefinitionRequest.type, [], handleDefinition)
   answerText(ReferencesRequest.type, [], handleReferences)

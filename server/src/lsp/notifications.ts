@@ -69,6 +69,21 @@ function createUpdates(connection: Connection, session: Session): Updates {
 function handleOpenFileChanges(connection: Connection, session: Session, updates: Updates): void {
   const { documents, scopes, reports, workspace, workspaceProblems } = session
   const { publisher, checkGoFiles } = updates
+  const editedUris = new Set<string>()
+  function updateAfterEdits(): void {
+    const uris = [...editedUris]
+    editedUris.clear()
+    checkGoFiles()
+    // While a line is unfinished, the workspace's problems are not updated. `documents.onFinished` does that later.
+    if (uris.some(uri => documents.get(uri)?.writingLine === undefined)) workspaceProblems.update()
+    // An edit can change what the chart's other files render, and editors do not ask for their lenses again.
+    if (uris.some(uri => isOtherFileOfChartOpen(session, uri))) refreshDiagnosticsAndHints(connection, session)
+  }
+  documents.typing.onPause(() => {
+    for (const uri of editedUris) publisher?.changed(uri)
+    refreshDiagnostics(connection, session)
+    updateAfterEdits()
+  })
   connection.onNotification(DidOpenTextDocumentNotification.type, params => {
     const { uri, version, text } = readTextDocument(params)
     if (typeof uri !== 'string' || typeof text !== 'string' || isGoFile(uri)) return
@@ -83,16 +98,13 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
     if (typeof uri !== 'string' || !Array.isArray(changes)) return
     if (!documents.change(uri, readVersion(version), changes)) return
     publisher?.changed(uri)
-    checkGoFiles()
-    // While the user is typing on a line, the workspace's problems are not updated. `documents.onFinished` does that
-    // later.
-    if (documents.get(uri)?.writingLine === undefined) workspaceProblems.update()
-    // An edit can change what the chart's other files render, and editors do not ask for their lenses again.
-    if (isOtherFileOfChartOpen(session, uri)) refreshDiagnosticsAndHints(connection, session)
+    editedUris.add(uri)
+    if (!documents.typing.isActive()) updateAfterEdits()
   })
   connection.onNotification(DidSaveTextDocumentNotification.type, params => {
     const { uri } = readTextDocument(params)
     if (typeof uri !== 'string') return
+    documents.typing.stop()
     documents.finish(uri)
     if (isConfigurationUri(uri)) reloadConfigurations(session, updates)
   })
@@ -155,7 +167,7 @@ function reloadConfigurations({ host, workspace, scopes }: Session, { refreshAll
 
 /** Tells the client about results that became known after its requests were answered. */
 function handleBackgroundResults(connection: Connection, session: Session, updates: Updates): void {
-  const { client, documents, scopes, reports, workspace, downloadCache, workspaceProblems } = session
+  const { client, documents, scopes, workspace, downloadCache, workspaceProblems } = session
   workspace.onRead(updates.refreshAll)
   downloadCache.onChanged(updates.refreshAll)
   // A template or a kustomization can read a file with any name. Otherwise most of these events would be useless.
@@ -169,13 +181,9 @@ function handleBackgroundResults(connection: Connection, session: Session, updat
     if (configurationFor) scopes.forget()
     updates.checkGoFiles()
   })
-  const renewDiagnostics = (uri: string) => {
+  documents.onFinished(uri => {
     updates.publisher?.changed(uri)
     refreshDiagnostics(connection, session)
-  }
-  reports.onCaughtUp(renewDiagnostics)
-  documents.onFinished(uri => {
-    renewDiagnostics(uri)
     workspaceProblems.update()
     refreshHints(connection, session)
   })

@@ -27,8 +27,6 @@ export interface DocumentCache<T, Context> extends PerDocument<T, Context> {
   getIfValid(document: YamlDocument, fileContext: Context): T | undefined
   /** Like `get`, but with pauses. Callers that ask for the same result meanwhile share the work. */
   getTask(uri: string, streamDocument: StreamDocument, fileContext: Context): Task<T>
-  /** Returns the cached result for the same settings, even if changes of other documents have made it invalid. */
-  getEvenIfOutdated(document: YamlDocument, fileContext: Context): T | undefined
 }
 
 /** The parts of a context that all results depend on. They are compared by identity. */
@@ -54,13 +52,9 @@ export function cachePerDocument<T, Context extends CacheKey>(
   const results = new WeakMap<YamlDocument, CacheKey & { value: T }>()
   const runningWork = new WeakMap<YamlDocument, { fileContext: Context; steps: () => Task<T> }>()
 
-  function getEvenIfOutdated(document: YamlDocument, fileContext: Context): T | undefined {
-    const result = results.get(document)
-    return isSameKey(result, fileContext) ? result?.value : undefined
-  }
-
   function getIfValid(document: YamlDocument, fileContext: Context): T | undefined {
-    const value = getEvenIfOutdated(document, fileContext)
+    const result = results.get(document)
+    const value = isSameKey(result, fileContext) ? result?.value : undefined
     return value !== undefined && isValid(value, fileContext, document) ? value : undefined
   }
 
@@ -96,7 +90,7 @@ export function cachePerDocument<T, Context extends CacheKey>(
     }
   }
 
-  return { getIfValid, getEvenIfOutdated, getTask, get: (...args) => runSync(getTask(...args)) }
+  return { getIfValid, getTask, get: (...args) => runSync(getTask(...args)) }
 }
 
 /** Caches results that only depend on the document and the settings, and not on other files. */

@@ -12,8 +12,9 @@ import type { Task } from '../base/task.ts'
 import { createFileContext, fileContextWithoutBuild } from './diagnostics/checker.ts'
 import type { OpenDocument } from './files/documents.ts'
 import { isConfigurationUri } from './files/shared-uris.ts'
+import type { Typing } from './files/typing.ts'
 import type { Workspace } from './files/workspace.ts'
-import { readUriParam } from './params.ts'
+import { isObject, readUriParam } from './params.ts'
 import type { ConnectionState, OpenText, Session } from './session.ts'
 import { runCancellable } from './turn.ts'
 
@@ -23,8 +24,8 @@ type AnyRequestType<P, R, PR, E, RO> = ProtocolRequestType<P, R, PR, E, RO> | Re
 export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
 
 /**
- * How long a request waits for the related files. With `current files`, the default, it waits until their deployments
- * are built. With `recent files`, it uses the previous build if a new one takes long. With `own text`, it never waits.
+ * How long a request waits for the related files. With `current files`, the default, it waits for a pause in typing,
+ * and until their deployments are built. With `recent files`, it uses the previous build if a new one has to wait. With `own text`, it never waits.
  */
 type RelatedFilesNeed = 'current files' | 'recent files' | 'own text'
 
@@ -33,6 +34,7 @@ export interface Requests {
   answer<P, R, PR, E, RO>(
     type: AnyRequestType<P, R, PR, E, RO>,
     handler: (params: P, token: CancellationToken) => R | Promise<R>,
+    needs?: RelatedFilesNeed,
   ): void
   /**
    * Answers a request about an open file, a Go file or a configuration. The answer is `emptyResult` if the file is not
@@ -61,29 +63,60 @@ export interface Requests {
  * shutdown, and show the progress of slow questions.
  */
 export function createRequestRouter(connection: Connection, session: Session, lifecycle: ConnectionState): Requests {
-  const answer: Requests['answer'] = (type, handler) => {
+  const { typing } = session.documents
+  const answer: Requests['answer'] = (type, handler, needs = 'current files') => {
     // A request without parameters adds no argument before the token.
     connection.onRequest(type.method, async (...args: unknown[]): Promise<unknown> => {
       const token = args.pop() as CancellationToken
       const params = args[0] as Parameters<typeof handler>[0]
       if (lifecycle.state === 'down') throw createResponseError(ErrorCodes.InvalidRequest, 'The server was shut down.')
-      throwIfCancelled(token)
-      return session.progress.showRequest(type.method, token, workToken => handler(params, workToken))
+      const run = () => {
+        throwIfCancelled(token)
+        return session.progress.showRequest(type.method, token, workToken => handler(params, workToken))
+      }
+      return needs === 'current files' && !hasPosition(params) ? runAfterPause(typing, run) : run()
     })
   }
   return {
     answer,
     answerText: (type, emptyResult, handler, needs) =>
-      answer(type, async (params, token) => {
-        const text = await prepareOpenText(session, readUriParam(params), token, needs)
-        return text ? finishAnswer(handler(text, params, token), text, token) : emptyResult
-      }),
+      answer(
+        type,
+        async (params, token) => {
+          const text = await prepareOpenText(session, readUriParam(params), token, needs)
+          return text ? finishAnswer(handler(text, params, token), text, token) : emptyResult
+        },
+        needs,
+      ),
     answerItem: (type, readItemUri, handler, needs) =>
-      answer(type, async (item, token) => {
-        const uri = readItemUri(item)
-        const text = uri === undefined ? undefined : await prepareOpenText(session, uri, token, needs)
-        return text ? finishAnswer(handler(text, item), text, token) : item
-      }),
+      answer(
+        type,
+        async (item, token) => {
+          const uri = readItemUri(item)
+          const text = uri === undefined ? undefined : await prepareOpenText(session, uri, token, needs)
+          return text ? finishAnswer(handler(text, item), text, token) : item
+        },
+        needs,
+      ),
+  }
+}
+
+/** A position only has a meaning in the text that the request was sent for. The data of an item can contain one. */
+const hasPosition = (params: unknown): boolean =>
+  isObject(params) && ['position', 'range', 'data'].some(key => key in params)
+
+/**
+ * Answers for the text at the next pause in typing, and starts again after an edit. A failure would make the client clear
+ * its lenses or its answer for a moment.
+ */
+async function runAfterPause<R>(typing: Typing, run: () => R | Promise<R>): Promise<R> {
+  for (;;) {
+    if (typing.isActive()) await typing.whenPaused()
+    try {
+      return await run()
+    } catch (error) {
+      if (!(error instanceof ResponseError) || error.code !== LSPErrorCodes.ContentModified) throw error
+    }
   }
 }
 

@@ -108,7 +108,7 @@ export function createServerSession(connection: Connection, host: Environment, p
     scopes,
     checker,
     writer,
-    reports: createDiagnosticReports(client, checker, lookupSources),
+    reports: createDiagnosticReports(client, { ...lookupSources, documents, checker, writer }),
     workspaceProblems: createWorkspaceProblems(connection, { ...lookupSources, documents, scopes, checker }),
     memo: createMemo(converter),
     folders: readFolderUris(params),

@@ -84,7 +84,7 @@ function createAnalyzerView({ policies, manifests }: Cluster, analyzer: Analyzer
   })
 }
 
-export const findPartitionName = ({ object, analyzer: { relations } }: SupportedObject): string =>
+const findPartitionName = ({ object, analyzer: { relations } }: SupportedObject): string =>
   relations ? object.memo(relations.partitionKey) : ''
 
 /** What an object contributes to the manifests of a cluster. */

@@ -15,7 +15,7 @@ import { getDownloads } from './downloads.ts'
 import { findKustomizeUses, withKustomizeUse } from './kustomize/find-uses.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
 import { type Project, readProject, searchFiles } from './project.ts'
-import { createFirstRevisions, createRevisionFinder, type Revisions, updateRevisions } from './revisions.ts'
+import { createFirstRevisions, type Revisions, updateRevisions } from './revisions.ts'
 import { isSameFile, type SourceFile } from './source-file.ts'
 
 /** The files at one moment. It is immutable, and the only way to get the objects of several files. */
@@ -45,8 +45,6 @@ export interface Snapshot {
   /** undefined if the file does not have this document (any more). */
   sourceDocument(uri: string, document: YamlDocument): SourceDocument | undefined
   revisions: Revisions
-  /** The latest change that can affect the problems that depend on other objects. */
-  revisionOf(source: SourceDocument): number
   reader: ClusterReader
   /** Computes a value once for this snapshot. */
   memo<T>(work: (snapshot: Snapshot) => T): T
@@ -68,7 +66,6 @@ interface Lineage {
   settings: SnapshotSettings
   reader: ClusterReader
   reuse: Reuse
-  findRevision: ReturnType<typeof createRevisionFinder>
   /** The results that are kept for other definitions of deployments, which are given as JSON. */
   reuseFor(definitions: string): Reuse
 }
@@ -79,7 +76,6 @@ export function createSnapshot(files: readonly SourceFile[], settings: SnapshotS
     settings,
     reader,
     reuse: createReuse(),
-    findRevision: createRevisionFinder(reader),
     reuseFor: memoizeLast(() => createReuse()),
   }
   return assembleSnapshot(new Map(files.map(file => [file.uri, file])), createFirstRevisions(), lineage)
@@ -94,7 +90,7 @@ const sourcesByDocument = memoizeByObject(
  * the snapshots of earlier edits, so that unchanged results are reused.
  */
 function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
-  const { settings, reader, reuse, findRevision } = lineage
+  const { settings, reader, reuse } = lineage
   const overlays = settings.deployments?.flatMap(({ kustomize }) => kustomize ?? [])
   const project = once(() => readProject([...files.values()], getDownloads(settings.findDownload), reuse, overlays))
   const withDefinitionsAsJson = memoizeLast(json =>
@@ -132,10 +128,6 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
       return file && sourcesByDocument(file).get(document)
     },
     revisions,
-    revisionOf: source =>
-      project().isPlain(files.get(source.uri)?.path ?? '') && project().entryFiles().length === 0
-        ? findRevision(source, revisions, snapshot.written)
-        : revisions.latest,
     reader,
     memo: work => memo(work),
   }
@@ -169,7 +161,7 @@ function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']
   let isAdded = false
   for (const [uri, after] of changed) {
     const before = files.get(uri)
-    if (before !== after) revisions = updateRevisions(revisions, { before, after }, snapshot.project, lineage.reader)
+    if (before !== after) revisions = updateRevisions(revisions, { before, after }, snapshot.project)
     isAdded ||= before === undefined && after !== undefined
     if (after) files.set(uri, after)
     else files.delete(uri)

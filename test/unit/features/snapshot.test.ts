@@ -4,7 +4,7 @@ import { checkDocument } from '../../../server/src/features/check/diagnostics.ts
 import { check } from '../../../server/src/index.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { editedFile } from '../../../server/src/workspace/source-file.ts'
-import type { StreamDocument, YamlDocument, YamlStream } from '../../../server/src/yaml/document.ts'
+import type { StreamDocument, YamlStream } from '../../../server/src/yaml/document.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { runsOf, seed } from '../../amount.ts'
 import { randomFrom } from '../../random.ts'
@@ -52,11 +52,7 @@ function openEditor() {
       snapshot = snapshot.withFiles([[uri, stream && editedFile(uri, stream)]])
     },
     problemsOf: (uri: string, at: StreamDocument) => checkDocument(uri, at, { snapshot }),
-    stateOf(document: YamlDocument): number {
-      const [source] = [...snapshot.files.keys()].flatMap(uri => snapshot.sourceDocument(uri, document) ?? [])
-      assert.ok(source)
-      return snapshot.revisionOf(source)
-    },
+    revision: () => snapshot.revisions.latest,
   }
 }
 
@@ -101,63 +97,15 @@ test('The same holds for files that kustomizations take in', () => {
   }
 })
 
-test('As long as the state of a document stays the same, the same is said about it', () => {
-  const random = randomFrom(seed)
-  const editor = openEditor()
-  const streams = new Map(['a', 'b', 'c'].map(uri => [uri, parseStream('')]))
-  for (const [uri, stream] of streams) editor.put(uri, stream)
-  const before = new Map<YamlDocument, { state: number; said: string[] }>()
-  let kept = 0
-  for (let round = 0; round < ROUNDS; round++) {
-    const uri = 'abc'[random(3)] ?? ''
-    const text = DOCUMENTS[random(DOCUMENTS.length)] ?? ''
-    const old = streams.get(uri) ?? parseStream('')
-    const length = streamText(old).length
-    const isLong = old.documents.length > 4
-    const stream = editStream(old, { start: isLong ? 0 : length, end: length, newText: isLong ? text : `---\n${text}` })
-    streams.set(uri, stream)
-    editor.put(uri, stream)
-    for (const [uri, { documents }] of streams) {
-      for (const at of documents) {
-        const now = {
-          state: editor.stateOf(at.document),
-          said: said(editor.problemsOf(uri, at)),
-        }
-        const then = before.get(at.document)
-        if (then?.state === now.state) {
-          assert.deepEqual(now.said, then.said)
-          kept++
-        }
-        before.set(at.document, now)
-      }
-    }
-  }
-  assert.ok(kept > ROUNDS * (2 / 3))
-})
-
 test('A comment or other formatting does not change the state of related documents, and a value does', () => {
   const editor = openEditor()
   const [web = '', api = ''] = APPS.map(app => policy(app, 'shop', app, '[]'))
   const stream = parseStream(`${web}---\n${api}`)
-  const neighbour = stream.documents[1]?.document as YamlDocument
   const stateAfter = (newWeb: string): number => {
     editor.put('file:///a.yaml', editStream(stream, { start: 0, end: web.length, newText: newWeb }))
-    return editor.stateOf(neighbour)
+    return editor.revision()
   }
   const state = stateAfter(web)
   assert.equal(stateAfter(`# why\n${web.replace('name: web', 'name:   "web"')}`), state)
   assert.notEqual(stateAfter(web.replace('name: web', 'name: other')), state)
-})
-
-test('A policy is checked again after a change of one without a namespace, which may be applied next to it', () => {
-  const editor = openEditor()
-  const own = parseStream(policy('a', 'shop', 'web', '[]'))
-  editor.put('own.yaml', own)
-  const stateAfter = (namespace: string) => {
-    editor.put('other.yaml', parseStream(policy('b', namespace, 'api', '[]')))
-    return own.documents.map(({ document }) => editor.stateOf(document))
-  }
-  const before = stateAfter('db')
-  assert.deepEqual(stateAfter('ci'), before)
-  assert.notDeepEqual(stateAfter('""'), before)
 })

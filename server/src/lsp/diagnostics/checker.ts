@@ -1,6 +1,5 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
-import { once } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import { readConfig } from '../../config/read-config.ts'
 import { checkDocumentTask } from '../../features/check/diagnostics.ts'
@@ -8,7 +7,6 @@ import { findFinishedProblems } from '../../features/check/unfinished.ts'
 import { hasExpectations } from '../../features/query/comments/read.ts'
 import { ruleIds } from '../../rules/index.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
-import { isFileOfChart } from '../../workspace/charts/chart-deployment.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { createSnapshot } from '../../workspace/snapshot.ts'
@@ -50,8 +48,8 @@ export interface FileContext {
   /** The previous version of the file, if it is known. */
   old?: FindOld | undefined
   locate: Locate
-  /** Returns the number of the latest change in other documents that can affect this document's problems. */
-  revisionOf(document: YamlDocument): number
+  /** The number of the latest change that can affect the problems of other documents. */
+  revision: number
   /** Returns the line of the document that the user is typing on. It is absent if no problems may be held back. */
   writingIn?(document: YamlDocument): number | undefined
 }
@@ -74,7 +72,7 @@ function* checkDocument(
   const allProblems = yield* findProblems(uri, streamDocument, fileContext, () => {
     dependsOnOtherDocuments = true
   })
-  const revision = dependsOnOtherDocuments || fileContext.isIncomplete ? fileContext.revisionOf(document) : undefined
+  const revision = dependsOnOtherDocuments || fileContext.isIncomplete ? fileContext.revision : undefined
   const writingLine = fileContext.writingIn?.(document)
   const problems =
     writingLine === undefined
@@ -92,11 +90,11 @@ function* checkDocument(
  */
 function isStillValid(
   checked: Checked,
-  { snapshot, revisionOf, writingIn }: FileContext,
+  { snapshot, revision, writingIn }: FileContext,
   document: YamlDocument,
 ): boolean {
   if (checked.writingLine !== writingIn?.(document)) return false
-  if (checked.revision !== undefined && checked.revision !== revisionOf(document)) return false
+  if (checked.revision !== undefined && checked.revision !== revision) return false
   return checked.relatedDocuments.every(
     related => isDownloaded(related.uri, snapshot) || snapshot.sourceDocument(related.uri, related.document),
   )
@@ -161,23 +159,15 @@ export function createFileContext(
 ): FileContext {
   const { snapshot: workspaceSnapshot, isRead } = workspace.current(uri)
   const snapshot = snapshotWithDeployment(selections.selectionFor(uri)?.choice, workspaceSnapshot, uri)
-  const { grouped, charts, includedCharts } = runSync(snapshot.deployments())
+  const { grouped } = runSync(snapshot.deployments())
   const { layout } = runSync(grouped())
-  // A values file looks like a plain one, but has the problems of the objects that print its lines.
-  const isOfChart = once(() => [...charts, ...includedCharts].some(chart => isFileOfChart(chart, resolvePath(uri))))
   return {
     options: optionsWithApiServerVersion(uri, snapshot, options),
     snapshot,
     isIncomplete: !isRead,
     layout,
     old: baselines.find(uri, options),
-    revisionOf(document) {
-      if (!isRead) return REVISION_WHILE_READING
-      const source = snapshot.sourceDocument(uri, document)
-      // Any change can affect an "expect" comment, or what a chart renders.
-      if (!source || hasExpectations(document) || isOfChart()) return snapshot.revisions.latest
-      return snapshot.revisionOf(source)
-    },
+    revision: isRead ? snapshot.revisions.latest : REVISION_WHILE_READING,
     locate(uri, outer) {
       if (isDownloaded(uri, snapshot)) return { toClient: range => range }
       const streamDocument = findDocumentOfObject({ uri, outer }, snapshot)
@@ -203,10 +193,17 @@ export function fileContextWithoutBuild(
     snapshot,
     isIncomplete: true,
     layout: undefined,
-    revisionOf: () => REVISION_WHILE_READING,
+    revision: REVISION_WHILE_READING,
     locate: () => undefined,
   }
 }
+
+/** The context for a document that the snapshot has in another version. Rules get no other objects in it. */
+export const withoutRelatedFiles = (fileContext: FileContext): FileContext => ({
+  ...fileContext,
+  isIncomplete: true,
+  locate: () => undefined,
+})
 
 /** No real revision has this number, so results from incomplete files are checked again after all files were read. */
 const REVISION_WHILE_READING = -1

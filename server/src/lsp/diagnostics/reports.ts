@@ -1,15 +1,18 @@
 import type { Diagnostic } from 'vscode-languageserver'
-import type { Task } from '../../base/task.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import type { Client } from '../client.ts'
 import { documentAtLine } from '../convert.ts'
-import type { OpenDocument } from '../files/documents.ts'
+import type { OpenDocument, OpenDocuments } from '../files/documents.ts'
 import type { Workspace } from '../files/workspace.ts'
 import type { FileSettings } from '../scopes.ts'
-import { runCancellable, yieldToEventLoop } from '../turn.ts'
+import { runCancellable } from '../turn.ts'
 import type { Checked, Checker, FileContext } from './checker.ts'
-import { createFileContext, type LookupSources } from './checker.ts'
+import { createChecker, createFileContext, type LookupSources, withoutRelatedFiles } from './checker.ts'
 import { limitDiagnostics } from './most-diagnostics.ts'
 import { moveDiagnostics } from './place-diagnostic.ts'
+import type { DiagnosticWriter } from './to-diagnostic.ts'
+import { type DocumentDiagnostics, updateDiagnostics } from './while-typing.ts'
 
 /** The problems of a file in one of its states. */
 export interface Report {
@@ -19,23 +22,22 @@ export interface Report {
   items: Diagnostic[]
 }
 
-/** A document with problems, and the line of the file that it starts on. */
-interface CheckedDocument {
-  checked: Checked
-  line: number
+/** The result of the last check of a file with all related files. */
+interface FullCheck {
+  documents: DocumentDiagnostics[]
+  fileContext: FileContext
 }
 
-/**
- * After an edit, this many unchanged documents that depend on it are checked before the answer. The others keep their
- * previous problems at first, so that typing in a large file stays fast.
- */
-const RECHECKS_BEFORE_ANSWER = 20
+interface Sources extends LookupSources {
+  workspace: Workspace
+  documents: OpenDocuments
+  checker: Checker
+  writer: DiagnosticWriter
+}
 
 export interface Reports {
   /** Reports on the file's latest state. Returns undefined if `isStale` says that the answer is no longer needed. */
   make(document: OpenDocument, scope: FileSettings, isStale: () => boolean): Promise<Report | undefined>
-  /** Calls back if the checks that a report had put off have found other problems. */
-  onCaughtUp(listener: (uri: string) => void): void
   forget(uri: string): void
 }
 
@@ -47,100 +49,82 @@ const acceptsLaterProblems = ({ pullsDiagnostics, refreshes }: Client): boolean 
   !pullsDiagnostics || refreshes.diagnostics
 
 /**
- * Creates the reports on the problems of open files. If the client accepts later updates, a report can put off checks
- * of unchanged documents, and hold back problems of the line being typed.
+ * Creates the reports on the problems of open files. If the client accepts later updates, a report does not wait for a
+ * pause in typing, and holds back problems of the line being typed.
  */
-export function createDiagnosticReports(
-  client: Client,
-  checker: Checker,
-  sources: LookupSources & { workspace: Workspace },
-): Reports {
+export function createDiagnosticReports(client: Client, sources: Sources): Reports {
+  const { workspace, checker, documents } = sources
   const canSendLater = acceptsLaterProblems(client)
-  const maxRechecks = canSendLater ? RECHECKS_BEFORE_ANSWER : Number.POSITIVE_INFINITY
-  const listeners: ((uri: string) => void)[] = []
   const lastReports = new Map<string, { id: string; items: readonly Diagnostic[][] }>()
+  const fullChecks = new Map<string, FullCheck>()
+  // Its results must not replace those with the related files.
+  const standaloneChecker = createChecker(sources.converter, sources.writer)
   const toFileDiagnostics = createDiagnosticMover()
   let lastId = 0
 
-  /** Returns the report's id, which is that of the last report if the problems are the same. */
-  function rememberReport(uri: string, items: readonly Diagnostic[][]): string {
+  /** The report has the id of the last one if the problems are the same. */
+  function toReport({ uri, version }: OpenDocument, lists: readonly Diagnostic[][]): Report {
+    const items = lists.filter(({ length }) => length > 0)
     const lastReport = lastReports.get(uri)
     const id = lastReport && areSameDiagnostics(lastReport.items, items) ? lastReport.id : String(++lastId)
     lastReports.set(uri, { id, items })
-    return id
+    return { version, id, items: limitDiagnostics(items.flat()) }
   }
 
-  /** Checks the documents that a report put off. If the file changes meanwhile, the next report includes them. */
-  async function catchUp(document: OpenDocument, fileContext: FileContext): Promise<void> {
-    const { uri, revision } = document
-    await yieldToEventLoop()
-    const isStale = () => document.revision !== revision || !lastReports.has(uri)
-    if (isStale()) return
-    const result = await runCancellable(checkFile(checker, document, fileContext, Number.POSITIVE_INFINITY), isStale)
-    const lastReport = lastReports.get(uri)
-    if (!result || !lastReport) return
-    const items = result.documents.map(checked => toFileDiagnostics(checked, fileContext))
-    if (!areSameDiagnostics(lastReport.items, items)) for (const listener of listeners) listener(uri)
+  function reportWhileTyping(document: OpenDocument, fullCheck: FullCheck): Report {
+    const before = withoutRelatedFiles(fullCheck.fileContext)
+    const contexts = { before, now: { ...before, writingIn: createWritingLineFinder(document) } }
+    const lists = updateDiagnostics(fullCheck.documents, document.stream().documents, (streamDocument, version) => {
+      const checked = standaloneChecker.get(document.uri, streamDocument, contexts[version])
+      return toFileDiagnostics(checked, streamDocument.line, before)
+    })
+    return toReport(document, lists)
+  }
+
+  function* checkFile(document: OpenDocument, options: CheckOptions): Task<FullCheck> {
+    const fileContext = {
+      ...createFileContext(sources, document.uri, options),
+      ...(canSendLater && { writingIn: createWritingLineFinder(document) }),
+    }
+    const checkedDocuments = yield* mapTask(document.stream().documents, function* (streamDocument) {
+      const checked = yield* checker.getTask(document.uri, streamDocument, fileContext)
+      return { streamDocument, diagnostics: toFileDiagnostics(checked, streamDocument.line, fileContext) }
+    })
+    return { documents: checkedDocuments, fileContext }
   }
 
   return {
     async make(document, { options, isDisabled }, isStale) {
-      for (;;) {
-        if (!(await sources.workspace.whenBuilt(document.uri, isStale))) return undefined
-        const { revision, version, uri } = document
-        const fileContext = {
-          ...createFileContext(sources, uri, options),
-          ...(canSendLater && { writingIn: createWritingLineFinder(document) }),
-        }
-        const result = isDisabled
-          ? { documents: [], hasOutdated: false }
-          : await runCancellable(checkFile(checker, document, fileContext, maxRechecks), isStale)
-        if (!result) return undefined
-        // The file was edited during a pause, so the check starts again.
-        if (document.revision !== revision) continue
-        const items = result.documents.map(checked => toFileDiagnostics(checked, fileContext))
-        const report = { version, id: rememberReport(uri, items), items: limitDiagnostics(items.flat()) }
-        if (result.hasOutdated) void catchUp(document, fileContext)
-        return report
+      if (isDisabled) return toReport(document, [])
+      const findCheckToUpdate = () =>
+        canSendLater && documents.typing.isActive() ? fullChecks.get(document.uri) : undefined
+      const mustStop = () => isStale() || findCheckToUpdate() !== undefined
+      while (!isStale()) {
+        const lastCheck = findCheckToUpdate()
+        if (lastCheck) return reportWhileTyping(document, lastCheck)
+        if (!(await workspace.whenBuilt(document.uri, mustStop))) continue
+        const { revision } = document
+        const fullCheck = await runCancellable(checkFile(document, options), mustStop)
+        if (!fullCheck || document.revision !== revision) continue
+        fullChecks.set(document.uri, fullCheck)
+        return toReport(
+          document,
+          fullCheck.documents.map(({ diagnostics }) => diagnostics),
+        )
       }
+      return undefined
     },
-    onCaughtUp: listener => void listeners.push(listener),
-    forget: uri => void lastReports.delete(uri),
+    forget(uri) {
+      lastReports.delete(uri)
+      fullChecks.delete(uri)
+    },
   }
-}
-
-/**
- * Returns the documents with problems. An edited document is always checked. Of the unchanged ones whose related files
- * have changed, only `maxRechecks` are, and the others keep their outdated problems.
- */
-function* checkFile(
-  checker: Checker,
-  openDocument: OpenDocument,
-  fileContext: FileContext,
-  maxRechecks: number,
-): Task<{ documents: CheckedDocument[]; hasOutdated: boolean }> {
-  const documents: CheckedDocument[] = []
-  let outdatedCount = 0
-  for (const streamDocument of openDocument.stream().documents) {
-    let checked = checker.getIfValid(streamDocument.document, fileContext)
-    const outdated = checked ? undefined : checker.getEvenIfOutdated(streamDocument.document, fileContext)
-    if (outdated) {
-      outdatedCount++
-      if (outdatedCount > maxRechecks) checked = outdated
-    }
-    if (!checked) {
-      checked = yield* checker.getTask(openDocument.uri, streamDocument, fileContext)
-      yield
-    }
-    if (checked.diagnostics.length > 0) documents.push({ checked, line: streamDocument.line })
-  }
-  return { documents, hasOutdated: outdatedCount > maxRechecks }
 }
 
 /** Converts diagnostics to the lines of the file. It keeps the results, because an edit does not move most documents. */
-function createDiagnosticMover(): (document: CheckedDocument, fileContext: FileContext) => Diagnostic[] {
+function createDiagnosticMover(): (checked: Checked, line: number, fileContext: FileContext) => Diagnostic[] {
   const moved = new WeakMap<Diagnostic[], { line: number; items: Diagnostic[] }>()
-  return ({ checked, line }, { locate }) => {
+  return (checked, line, { locate }) => {
     const previous = moved.get(checked.diagnostics)
     if (previous?.line === line && checked.relatedDocuments.length === 0) return previous.items
     const items = moveDiagnostics(checked, line, locate)

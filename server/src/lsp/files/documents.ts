@@ -2,6 +2,7 @@ import type { YamlStream } from '../../yaml/document.ts'
 import type { Converter } from '../convert.ts'
 import { createEditableText, type TextChange } from '../edited-text.ts'
 import { isObject, readRangeValue } from '../params.ts'
+import { createTyping, type Typing } from './typing.ts'
 
 /** A file that is open in the editor. */
 export interface OpenDocument {
@@ -12,8 +13,6 @@ export interface OpenDocument {
   revision: number
   /** The line that the user is typing on. Problems that only come from its being unfinished are held back. */
   readonly writingLine: number | undefined
-  /** The time of the last edit, as `performance.now` gives it. */
-  editedAt?: number
   /** The line that got suggestions last. */
   suggestedAt?: number
   /** Parses the pending edits. Documents that are the same in `saved`, the file on disk, are not parsed again. */
@@ -21,6 +20,7 @@ export interface OpenDocument {
 }
 
 export interface OpenDocuments {
+  typing: Typing
   get(uri: string): OpenDocument | undefined
   all(): OpenDocument[]
   /** Opening a file that is already open replaces it. */
@@ -61,7 +61,9 @@ export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDo
   const open = new Map<string, EditableDocument>()
   const listeners: ((uri: string) => void)[] = []
   let lastRevision = 0
+  const typing = createTyping()
   return {
+    typing,
     get: uri => open.get(uri),
     all: () => [...open.values()],
     open(uri, version, text) {
@@ -84,9 +86,10 @@ export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDo
       if (!document) return false
       for (const change of changes) if (isTextChange(change)) document.edit(change)
       document.version = version
-      document.editedAt = performance.now()
       document.revision = ++lastRevision
       document.lines = findTypingLines(changes, document)
+      if (document.lines) typing.pressKey()
+      else typing.stop()
       return true
     },
     finish(uri, line) {

@@ -18,12 +18,12 @@ export interface Workspace {
   /** Returns the related files after all of them were read, and their deployments were built. */
   whenRead(uri: string): Promise<Snapshot>
   /**
-   * Builds the changed deployments with pauses, so that code that cannot pause finds them ready. Returns false if
-   * `isStale` stopped it.
+   * Builds the changed deployments in steps, so that code that cannot pause finds them ready. Nothing is built while the
+   * user types. Returns false if `isStale` stopped it.
    */
   whenBuilt(uri: string, isStale: () => boolean): Promise<boolean>
   /**
-   * Builds the deployments if that is quick, for requests that must not wait. Otherwise it returns false, and the
+   * Builds the deployments if that is quick and no one is typing, for requests that must not wait. Otherwise it returns false, and the
    * caller can use `lastBuilt`.
    */
   tryBuild(uri: string): Promise<boolean>
@@ -68,7 +68,7 @@ export interface WorkspaceSource {
   downloadCache: DownloadCache
 }
 
-/** A hover only waits for the build of a workspace with few files. That takes a few milliseconds, unless they are hostile. */
+/** After a file is opened or pasted into, a hover only waits for the build of a workspace with few files. That takes a few milliseconds, unless they are hostile. */
 const QUICK_BUILD = { files: 100, ms: 1_000 }
 
 /** One pass that lists and reads the folders. A restart begins a new one, and the old one then stops. */
@@ -86,6 +86,7 @@ interface Reading {
  * has no folders until the first `restart`.
  */
 export function watchWorkspace({ host, list, documents, progress, downloadCache }: WorkspaceSource): Workspace {
+  const { typing } = documents
   const readListeners: (() => void)[] = []
   const notifyRead = () => {
     for (const listener of readListeners) listener()
@@ -141,8 +142,19 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     }
   }
 
+  /** Returns false if a key or `isStale` stopped it. */
+  async function buildUntilKey(uri: string, isStale: () => boolean): Promise<boolean> {
+    const mustStop = () => typing.isActive() || isStale()
+    if (typing.isActive()) return false
+    return (await progress.showSharedWork('Building deployments', runCancellable(build(uri), mustStop))) ?? false
+  }
+
   async function whenBuilt(uri: string, isStale = () => false): Promise<boolean> {
-    return (await progress.showSharedWork('Building deployments', runCancellable(build(uri), isStale))) ?? false
+    while (!isStale()) {
+      await typing.whenPaused()
+      if (await buildUntilKey(uri, isStale)) return true
+    }
+    return false
   }
 
   /**
@@ -230,6 +242,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
       for (let reading: Reading | undefined; reading !== currentReading; ) {
         reading = currentReading
         await reading.done
+        await typing.whenPaused()
         // An open kustomization can name further files, which are then awaited as well.
         syncOpenFiles()
         await reading.done
@@ -238,7 +251,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
       return takeSnapshot(uri)
     },
     async whenBuilt(uri, isStale) {
-      // After each key, an editor sends several requests at once. A hover among them would wait for the start of each.
+      // After each edit, an editor sends several requests at once. A hover among them would wait for the start of each.
       await waitInWorkQueue()
       return whenBuilt(uri, isStale)
     },
@@ -247,11 +260,12 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
         currentReading.hasAnsweredEarly = true
         return false
       }
+      if (typing.isActive()) return false
       // A large workspace is not built here. It only counts as built if nothing has changed since its last build.
       if (currentReading.store.files().uris.length > QUICK_BUILD.files)
         return takeSnapshot(uri) === currentReading.store.groupOf(uri).lastBuilt
       const deadline = performance.now() + QUICK_BUILD.ms
-      return whenBuilt(uri, () => performance.now() > deadline)
+      return buildUntilKey(uri, () => performance.now() > deadline)
     },
     lastBuilt: uri => currentReading.store.groupOf(uri).lastBuilt,
     changed: readAgain,

@@ -7,10 +7,8 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { filterDiff, formatDiffTotals, listDiffEntries } from '../../output/diff/plan.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import type { OpenDocument } from '../files/documents.ts'
 import { isNonNegativeInteger, isObject } from '../params.ts'
 import { diffOfFileGroup } from '../questions/diff.ts'
-import { contentModifiedError } from '../requests.ts'
 import type { OpenText, Session } from '../session.ts'
 
 /**
@@ -41,25 +39,10 @@ export function resolveChangeLens(text: OpenText, lens: CodeLens): Promise<Task<
   if (!isNonNegativeInteger(from) || !isNonNegativeInteger(to)) return undefined
   const isInObject = (place: DiffLocation | undefined) =>
     place?.uri === uri && !place.isRemoved && place.range.start.line >= from && place.range.start.line < to
-  const diffAfterPause = async () => {
-    if (!(await waitForTypingPause(text.document))) throw contentModifiedError()
-    return diffOfFileGroup(session, session.workspace.groupNameOf(uri))
-  }
-  return diffAfterPause().then(function* (compare) {
+  return diffOfFileGroup(session, session.workspace.groupNameOf(uri)).then(function* (compare) {
     const title = formatLensTitle(yield* compare(), isInObject)
     return { ...lens, command: { title, tooltip: SHOW_CHANGES, command: 'whichrule.showDiff' } }
   })
-}
-
-/** Most people type the next key sooner than this, so no diff is computed in the middle of a word. */
-const PAUSE_MS = 400
-
-/** Waits until the last edit is a moment ago. Returns false if another one comes first. */
-async function waitForTypingPause(document: OpenDocument): Promise<boolean> {
-  const { revision, editedAt = -Infinity } = document
-  const remainingMs = editedAt + PAUSE_MS - performance.now()
-  if (remainingMs > 0) await new Promise(resolve => setTimeout(resolve, remainingMs))
-  return document.revision === revision
 }
 
 const SHOW_CHANGES = 'Show what changed'

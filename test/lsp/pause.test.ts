@@ -1,0 +1,156 @@
+import assert from 'node:assert/strict'
+import { afterEach, beforeEach, test, vi } from 'vitest'
+import type { CodeLens, Diagnostic, Position } from 'vscode-languageserver'
+import { analyzers } from '../../server/src/analyzers/index.ts'
+import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
+import { runsOf, seed } from '../amount.ts'
+import { type Random, randomFrom } from '../random.ts'
+import { startClient, type TestClient, URI } from './client.ts'
+
+// The user only pauses when a test says so.
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
+afterEach(() => void vi.useRealTimers())
+
+const OTHER = 'file:///work/other.yaml'
+
+const POD = `apiVersion: v1
+kind: Pod
+metadata: {name: web, namespace: shop, labels: {app: frontend}}
+spec: {containers: [{name: web, image: web}]}
+`
+
+const POLICY = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: deny
+  namespace: shop
+spec:
+  podSelector:
+    matchLabels:
+      app: frontned
+  policyTypes: [Ingress]
+`
+
+type Texts = Record<string, string>
+
+async function openEditor(texts: Texts) {
+  const client = await startClient({ workspaceFolders: ['file:///work'], configuration: () => ({ codeLens: true }) })
+  for (const [uri, text] of Object.entries(texts)) client.open(text, uri)
+  await explain(client)
+  let version = 1
+  const problemsOf = async (uri: string): Promise<Diagnostic[]> => {
+    const report = await client.pull(undefined, uri)
+    return report.kind === 'full' ? report.items : []
+  }
+  const allProblems = () => Promise.all(Object.keys(texts).map(problemsOf))
+  await allProblems()
+  return {
+    client,
+    allProblems,
+    problems: async () => (await problemsOf(URI)).map(({ code, range }) => `${range.start.line} ${code}`),
+    type: (text: string, start: Position, uri = URI, end = start) =>
+      client.change(++version, [{ range: { start, end }, text }], uri),
+    async pause() {
+      await waitForMessages(client)
+      vi.advanceTimersByTime(1_000)
+      await waitForMessages(client)
+    },
+  }
+}
+
+const explain = (client: TestClient) =>
+  client.connection.sendRequest(ExplainRequest, { textDocument: { uri: URI }, request: 'shop/web -> shop/web 80' })
+
+const waitForMessages = (client: TestClient) =>
+  client.connection.sendRequest('textDocument/foldingRange', { textDocument: { uri: URI } })
+
+test('A problem that needs other files moves with its line while the user types, also through a syntax error', async () => {
+  const editor = await openEditor({ [URI]: POLICY, [OTHER]: POD })
+  const [problem = '', ...others] = await editor.problems()
+  assert.deepEqual([problem.slice(0, 9), others], ['8 netpol/', []])
+  editor.type('\n  ', { line: 3, character: 12 })
+  for (const [i, key] of [...'uid: a'].entries()) {
+    editor.type(key, { line: 4, character: 2 + i })
+    assert.deepEqual(await editor.problems(), [problem.replace('8', '9')])
+  }
+})
+
+test('A problem that other files take away does not appear while the user types', async () => {
+  const editor = await openEditor({ [URI]: POLICY, [OTHER]: POD })
+  const rule = (await editor.problems())[0]?.slice(2)
+  const disabled = await openEditor({ [URI]: `# whichrule-disable ${rule}\n${POLICY}`, [OTHER]: POD })
+  disabled.type('x', { line: 4, character: 12 })
+  assert.deepEqual(await disabled.problems(), [])
+})
+
+test('Other files follow an edit at the pause, and the client is told', async () => {
+  const editor = await openEditor({ [URI]: POLICY, [OTHER]: POD })
+  const before = await editor.problems()
+  const character = POD.split('\n')[2]?.indexOf('frontend') ?? 0
+  editor.client.asked.length = 0
+  editor.type('frontned', { line: 2, character }, OTHER, { line: 2, character: character + 8 })
+  assert.deepEqual([await editor.problems(), editor.client.asked], [before, []])
+  await editor.pause()
+  assert.deepEqual([await editor.problems(), editor.client.asked], [[], ['workspace/diagnostic/refresh']])
+})
+
+test('Lenses and answers wait for the pause, and are then for the latest text', async () => {
+  const editor = await openEditor({ [URI]: POLICY, [OTHER]: POD })
+  editor.type('\n', { line: 0, character: 0 })
+  const lenses = editor.client.connection.sendRequest<CodeLens[]>('textDocument/codeLens', {
+    textDocument: { uri: URI },
+  })
+  const answer = explain(editor.client)
+  editor.type('\n', { line: 0, character: 0 })
+  const lateResponse = editor
+    .problems()
+    .then(editor.problems)
+    .then(() => 'waiting')
+  assert.equal(await Promise.race([lenses, answer, lateResponse]), 'waiting')
+  await editor.pause()
+  assert.equal((await lenses)[0]?.range.start.line, 2)
+  assert.ok(await answer)
+})
+
+const KEYS = ['a', '1', ' ', ':', '-', '#', '\n', '']
+
+const pick = <T>(random: Random, items: readonly T[]): T => items[random(items.length)] as T
+
+/** A key at the end of a random line. The empty key is Backspace. */
+function pressRandomKey(random: Random, text: string) {
+  const lines = text.split('\n')
+  const line = random(lines.length)
+  const [key, content = ''] = [pick(random, KEYS), lines[line]]
+  const end = { line, character: content.length }
+  const start = key === '' ? { line, character: Math.max(content.length - 1, 0) } : end
+  return { key, start, end, text: lines.with(line, content.slice(0, start.character) + key).join('\n') }
+}
+
+for (const { id, rules } of analyzers)
+  test(`After keys in files with ${id} and a pause, the problems are those of a server that just started`, async () => {
+    const random = randomFrom(seed)
+    const examples = rules.flatMap(({ docs: { bad, good } }) => [bad, good])
+    const someText = () => `${pick(random, examples)}\n---\n${pick(random, examples)}`
+    for (let round = 0; round < runsOf(8); round++) {
+      const texts: Texts = { [URI]: someText(), [OTHER]: someText() }
+      const editor = await openEditor(texts)
+      const unfinishedLines = new Map<string, number>()
+      for (let count = 1; count <= 9; count++) {
+        const uri = pick(random, [URI, OTHER])
+        const { key, start, end, text } = pressRandomKey(random, texts[uri] ?? '')
+        texts[uri] = text
+        editor.type(key, start, uri, end)
+        unfinishedLines.set(uri, start.line + (key === '\n' ? 1 : 0))
+        await editor.allProblems()
+        if (count % 3 > 0) continue
+        await editor.pause()
+        // An empty edit only tells the new server which lines are unfinished.
+        const fresh = await openEditor(texts)
+        for (const [editedUri, line] of unfinishedLines) fresh.type('', { line, character: 0 }, editedUri)
+        await fresh.pause()
+        assert.deepEqual(await editor.allProblems(), await fresh.allProblems(), JSON.stringify({ round, texts }))
+        fresh.client.connection.dispose()
+      }
+      editor.client.connection.dispose()
+    }
+  })
