@@ -165,7 +165,7 @@ export function defineObjectSupport<Model>(definition: SupportDefinition<Model>)
       if (countExpandedValues(object.root) > INPUT_LIMITS.objectValues) return [...findings, tooLarge(object)]
       const memo = createRuleMemo(model, context.version)
       const advice: Finding[] = []
-      for (const rule of definition.rules)
+      for (const rule of definition.rules.filter(({ id }) => !context.isRuleOff?.(id)))
         for (const finding of rule.run(model, context.version, memo)) advice.push(finding)
       // The model does not contain fields that the server drops or rejects, so fixes of rules may be wrong.
       const misread = findings.some(({ severity }) => severity === 'error')

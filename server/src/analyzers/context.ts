@@ -1,4 +1,5 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
+import { memoize } from '../base/memoize.ts'
 import type { Chart } from '../cluster/chart.ts'
 import type { ManifestCluster } from '../cluster/cluster.ts'
 import type { Minor } from '../kubernetes/version.ts'
@@ -19,6 +20,8 @@ export interface CheckContext {
   before?: ((object: KubernetesObject) => KubernetesObject | undefined) | undefined
   /** What else is in the files that are checked together; undefined if a document is checked alone. */
   deployed?: (() => DeployedObjects) | undefined
+  /** Whether no one will see what a rule finds. Default: all rules run. */
+  isRuleOff?: ((ruleId: string) => boolean) | undefined
   /** Default: `areInOneFile`. */
   areTogether?: AreTogether | undefined
   /** The object's chart only prints it with values that the check has set. */
@@ -31,6 +34,16 @@ export interface CheckContext {
 export type AreTogether = (a: KubernetesObject, b: KubernetesObject) => boolean
 
 export const areInOneFile: AreTogether = (a, b) => a.uri === b.uri
+
+/** All that kube-apiserver's verdict on an object depends on. */
+export type ServerContext = Pick<CheckContext, 'version' | 'gates' | 'old'>
+
+/** Shares the validation of a new object between its admission, and its checks in each cluster. */
+export function validateOnce<T>(validate: (object: KubernetesObject, context: ServerContext) => T) {
+  const resultsOf = (object: KubernetesObject) => memoize((server: string) => validate(object, JSON.parse(server)))
+  return (object: KubernetesObject, { version, gates, old }: ServerContext): T =>
+    old ? validate(object, { version, gates, old }) : object.memo(resultsOf)(JSON.stringify({ version, gates }))
+}
 
 export interface ExplainContext extends CheckContext {
   /** The workloads, Namespaces, Services and other objects in the files. */

@@ -11,6 +11,7 @@ import { rangeOfSpan } from '../yaml/lines.ts'
 import { createNodeLocator, type NodeLocator, nodeAt, pathAt } from '../yaml/locate.ts'
 import type { Path } from '../yaml/path.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
+import { searchedTextOf } from '../yaml/schemas.ts'
 import type { Item, MappingNode, Node, ScalarNode, Span } from '../yaml/tree.ts'
 import { EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LISTS, VERSION_PLACES } from './hosts.ts'
 
@@ -194,7 +195,7 @@ function objectsInStrings(uri: string, at: StreamDocument): KubernetesObject[] {
   const locator = createNodeLocator(root)
   const objects: KubernetesObject[][] = []
   const seen = new Set<Node>()
-  for (const word of EMBEDDED_TEXTS) {
+  for (const word of EMBEDDED_TEXTS.filter(candidate => searchedTextOf(at.document).includes(candidate))) {
     for (let offset = text.indexOf(word); offset >= 0; offset = text.indexOf(word, offset)) {
       const path = pathAt(root, offset)
       const node = stringAt(locator, path, offset)
@@ -236,7 +237,7 @@ function documentsInString(uri: string, at: StreamDocument, outerPath: Path, nod
 /** Objects of which a string has only the rules. */
 function ruleListsIn(uri: string, at: StreamDocument): KubernetesObject[] {
   return RULE_LISTS.flatMap(({ path, implied }) => {
-    if (!at.document.text.includes(String(path.at(-1)))) return []
+    if (!searchedTextOf(at.document).includes(String(path.at(-1)))) return []
     const node = deref(nodeAt(at.document.root, path))
     if (node?.type !== 'scalar') return []
     return documentsInString(uri, at, path, node).flatMap(place => {

@@ -23,6 +23,11 @@ export const INPUT_LIMITS = {
    */
   chart: { steps: 5_000_000, depth: 200, subcharts: 500, patternLength: 2_000 },
   /**
+   * The steps of one search for the values that switch objects on: about two seconds. That for the accounts of a chart with
+   * large subcharts took 5 million, and that for the policies of Loki 9 million.
+   */
+  valueSearchSteps: 10_000_000,
+  /**
    * All charts, releases and archives of a repository together: a base, and more for each byte of its files. `output`
    * counts about the values in what templates print and in the files of archives, each of which takes up to 400 bytes of memory. `archiveBytes` is
    * the size of one archive, and `unpackedBytes` that of the content of all.

@@ -126,15 +126,48 @@ function isEnabled({ fields }: Dependency, values: Dict, path: readonly string[]
   return decided ?? (tags.includes(true) || !tags.includes(false))
 }
 
-function removeDisabled(instance: Instance, given: Dict, path: readonly string[]): void {
+/** The keys that can be on the way to a condition or a tag of a chart or its subcharts. */
+const listSwitchKeys = ({ name, dependencies, subcharts }: LoadedChart): string[] => [
+  name,
+  ...dependencies.flatMap(({ key, fields }) => [
+    key,
+    ...readTextValue(fields, 'condition').trim().split(/[.,]/),
+    ...readListValue(fields, 'tags').map(tag => formatGoValue(tag)),
+  ]),
+  ...subcharts.flatMap(listSwitchKeys),
+]
+
+/** A copy with only these keys, at any depth. */
+function pickKeys(dict: Dict, keys: ReadonlySet<string>): Dict {
+  spendSteps(1 + dict.size)
+  const entries = [...dict].filter(([key]) => keys.has(key))
+  return new Map(entries.map(([key, { value }]) => [key, { value: isDict(value) ? pickKeys(value, keys) : value }]))
+}
+
+/**
+ * Returns `coalesce` for only those values that conditions and tags can read. Helm copies all, but the subcharts that are
+ * off can have most of them, and a search for values does this hundreds of times.
+ */
+const createSwitchCoalescer = memoizeByObject((root: LoadedChart) => {
+  const keys = new Set(['global', 'tags', ...listSwitchKeys(root)])
+  const pickDefaults = memoizeByObject((defaults: Dict) => pickKeys(defaults, keys))
+  const withOnlySwitches = (instance: Instance): Instance => ({
+    ...instance,
+    defaults: pickDefaults(instance.defaults),
+    children: instance.children.map(withOnlySwitches),
+  })
+  return (instance: Instance, given: Dict) => coalesce(withOnlySwitches(instance), pickKeys(given, keys), false)
+})
+
+function removeDisabled(instance: Instance, given: Dict, path: readonly string[], root: LoadedChart): void {
   if (instance.dependencies.length === 0) return
-  const values = coalesce(instance, copyDict(given), false)
+  const values = createSwitchCoalescer(root)(instance, given)
   const disabled = new Set(
     instance.dependencies.filter(dependency => !isEnabled(dependency, values, path)).map(({ key }) => key),
   )
   instance.dependencies = instance.dependencies.filter(({ key }) => !disabled.has(key))
   instance.children = instance.children.filter(({ name }) => !disabled.has(name))
-  for (const child of instance.children) removeDisabled(child, values, [...path, child.name])
+  for (const child of instance.children) removeDisabled(child, values, [...path, child.name], root)
 }
 
 function importValues(instance: Instance): void {
@@ -165,7 +198,7 @@ export function instantiateRelease(chart: LoadedChart, release: Release): { root
   const root = instantiate(release.defaults ? { ...chart, files: withoutValues(chart.files) } : chart, chart.name)
   if (release.defaults) root.defaults = release.defaults.map(file => valuesOf(file)).reduce(mergeValueLayers, new Map())
   const given = userValuesOf(release)
-  removeDisabled(root, given, [])
+  removeDisabled(root, given, [], chart)
   importValues(root)
   return { root, values: coalesce(root, given, false) }
 }

@@ -4,7 +4,7 @@ import { distinctBy } from '../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
 import { buildCallGraph, isControlStatement, type PathToStatement, type PlacedStatement } from './call-graph.ts'
-import { createRenderBudget, RenderError } from './failure.ts'
+import { type Budget, createRenderBudget, RenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
 import { attemptWithinRepository, type RepositoryBudget } from './repository-budget.ts'
 import type { Statement } from './template/parse.ts'
@@ -38,11 +38,13 @@ interface Attempt {
   trace: BranchTrace
 }
 
+/** Once the budget of the whole search is used up, its steps are negative, and the remaining goals are not reached. */
 export function* coverStatements(
   chart: LoadedChart,
   release: Release,
   goals: readonly CoverageGoal[],
   repository: RepositoryBudget,
+  search: Budget = { steps: Number.POSITIVE_INFINITY },
 ): Task<Coverage> {
   const graph = buildCallGraph(chart)
   const successes: Attempt[] = []
@@ -65,7 +67,7 @@ export function* coverStatements(
     const isHopeless = unreached.some(failed => failed.file === target.file && isSameBranch(failed, target))
     const hasRoom = renderings.size < INPUT_LIMITS.alternatives
     const path = graph.pathTo(target)
-    const trace = createTrace(chart, release, repository)
+    const trace = createTrace(chart, release, repository, search)
     const known = successes.find(attempt => attempt.trace.reached.has(target.statement))
     const success = known ?? (hasRoom && !isHopeless ? yield* reach(target.statement, path, trace) : undefined)
     if (isBeyondValues) undecided.push(target)
@@ -89,14 +91,16 @@ const isSameBranch = (a: PlacedStatement, b: PlacedStatement): boolean =>
 const formatAssignment = ({ path, text }: Assignment): string => `${path}=${text}`
 
 /** All attempts for one statement share their steps. */
-function createTrace(chart: LoadedChart, release: Release, repository: RepositoryBudget): Trace {
+function createTrace(chart: LoadedChart, release: Release, repository: RepositoryBudget, search: Budget): Trace {
   const budget = createRenderBudget()
   return (assignments, templates) => {
-    if (budget.steps < 0) return undefined
+    if (budget.steps < 0 || search.steps < 0) return undefined
+    const stepsBefore = budget.steps
     const values = [...release.values, ...assignments.map(assignment => ({ set: formatAssignment(assignment) }))]
     const result = attemptWithinRepository(repository, budget, () =>
       traceBranches(chart, { ...release, values }, templates),
     )
+    search.steps -= stepsBefore - budget.steps
     return result instanceof RenderError ? undefined : result
   }
 }

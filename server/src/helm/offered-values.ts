@@ -2,6 +2,7 @@
 
 import { distinctBy } from '../base/distinct-by.ts'
 import { groupBy } from '../base/group-by.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
 import type { Json } from '../yaml/change.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
@@ -10,7 +11,7 @@ import { buildCallGraph, isControlStatement } from './call-graph.ts'
 import type { Chart } from './chart.ts'
 import type { Coverage } from './cover.ts'
 import { coverStatements } from './cover.ts'
-import { attemptWithBudget, createRenderBudget, RenderError } from './failure.ts'
+import { attemptWithBudget, type Budget, createRenderBudget, RenderError } from './failure.ts'
 import { toJson } from './format.ts'
 import { collectDefinitions, hasRenderedContent, planRendering, runTemplate } from './plan.ts'
 import { countInOutput, listRenamedItems } from './printed-items.ts'
@@ -40,20 +41,32 @@ export interface ValueSearch {
 export function coverTemplates(
   { chart, release, templates }: ValueSearch,
   isWanted: (statement: Statement) => boolean,
+  budget?: Budget,
 ): Task<Coverage> {
   const graph = buildCallGraph(chart.loaded)
   const goals = graph.statements
     .filter(({ statement, parent }) => parent && !isControlStatement(statement) && isWanted(statement))
     .filter(target => [...graph.pathTo(target).templates].some(file => templates.has(file)))
     .map(target => ({ target, needsBothBranches: false }))
-  return coverStatements(chart.loaded, release, goals, chart.budget)
+  return coverStatements(chart.loaded, release, goals, chart.budget, budget)
+}
+
+/** The ways to switch something on that a search has found. */
+export interface Switches<Setting> {
+  switches: Setting[][]
+  /** The search has used up its budget, so there can be more. */
+  isCut: boolean
 }
 
 /** For each text of the templates that is promising and switched off, the arguments of --set that switch it on. */
-export function* findSwitchArguments(search: ValueSearch, isPromising: (text: string) => boolean): Task<string[][]> {
-  const { renderings } = yield* coverTemplates(search, statement => hasText(statement, isPromising))
+export function* findSwitchArguments(
+  search: ValueSearch,
+  isPromising: (text: string) => boolean,
+): Task<Switches<string>> {
+  const budget = { steps: INPUT_LIMITS.valueSearchSteps }
+  const { renderings } = yield* coverTemplates(search, statement => hasText(statement, isPromising), budget)
   const sets = renderings.filter(({ isMadeUp }) => !isMadeUp).map(({ set }) => set)
-  return distinctBy(sets, set => set.toSorted().join())
+  return { switches: distinctBy(sets, set => set.toSorted().join()), isCut: budget.steps < 0 }
 }
 
 /** The arguments of --set ("networkPolicy.enabled=true") with which a silent template prints its first object. */
@@ -82,10 +95,13 @@ const hasText = (statement: Statement, test: (text: string) => boolean): boolean
   statement.type === 'text' && test(statement.text)
 
 /** The same as values to write. */
-export function* findSwitchValues(search: ValueSearch, isPromising: (text: string) => boolean): Task<ValueChange[][]> {
-  const sets = yield* findSwitchArguments(search, isPromising)
+export function* findSwitchValues(
+  search: ValueSearch,
+  isPromising: (text: string) => boolean,
+): Task<Switches<ValueChange>> {
+  const { switches, isCut } = yield* findSwitchArguments(search, isPromising)
   const current = readTemplates({ ...search, templates: new Set() }, [])?.values
-  return sets.map(set => set.map(text => changeOf(text, current)))
+  return { switches: switches.map(set => set.map(text => changeOf(text, current))), isCut }
 }
 
 /** A condition asks whether a list has a word, so the list keeps its other items. */

@@ -2,7 +2,7 @@
 
 import { type Dict, isDict } from './value.ts'
 
-export const escapeSetKey = (key: string): string => key.replace(/[\\.,=[]/g, '\\$&')
+export const escapeSetKey = (key: string): string => (/[\\.,=[]/.test(key) ? key.replace(/[\\.,=[]/g, '\\$&') : key)
 
 /** The start of the paths in each map. A subchart's globals are set at the top. */
 export function collectPathPrefixes(values: Dict): Map<Dict, string> {

@@ -15,6 +15,7 @@ import { mayHaveClusterObjects } from '../cluster/pod-places.ts'
 import { applyToNamespace } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { StreamDocument } from '../yaml/document.ts'
+import { searchedTextOf } from '../yaml/schemas.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { mayHaveDeployer } from './gitops/kinds.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
@@ -62,7 +63,7 @@ function supportedAsWritten(
     const analyzer = analyzers.find(({ id }) => id === options.as)
     return object && analyzer ? [{ object, analyzer }] : []
   }
-  if (!mayContainSupportedObject(document.document.text, analyzers, options)) return []
+  if (!mayContainSupportedObject(searchedTextOf(document.document), analyzers, options)) return []
   return objectsOfDocument(uri, document).flatMap(object => {
     const analyzer = findAnalyzer(object, analyzers, options)
     return analyzer ? [{ object, analyzer }] : []

@@ -2,7 +2,7 @@ import { memoizeByObject } from '../base/memoize.ts'
 import { childrenOf, isCollection, type Node } from './tree.ts'
 
 /** Kubernetes objects have about 20 levels. kube-apiserver reads 10,000, which is too deep for functions that call themselves. */
-const MAX_DEPTH = 500
+export const MAX_DEPTH = 500
 
 /** Whether a tree has more levels than an object that people write. It is checked, but not edited or rebuilt. */
 export const isDeepTree = memoizeByObject((root: Node): boolean => hasLevels(root, MAX_DEPTH))

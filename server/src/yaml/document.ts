@@ -4,6 +4,8 @@ import type { Comment, Node, Span, SyntaxProblem } from './tree.ts'
 export interface YamlDocument {
   /** From the line after the previous document (or its own "---" line) to before the next "---" line. */
   text: string
+  /** Only for a CRD whose large schemas are not parsed yet. Its offsets differ. */
+  textWithoutSchemas?: string
   format: 'yaml' | 'json'
   /** undefined if the document only contains comments. For invalid texts, the part that could be read. */
   root: Node | undefined

@@ -82,13 +82,23 @@ function schemasIn(root: Node | undefined): Map<number, MappingNode> {
 }
 
 /** Whether the text around the schemas is certain to mean the same without them. */
-function isIndependent({ text, problems, unread, guessedFrom, template }: YamlDocument): boolean {
+function isIndependent(outline: YamlDocument, schemaTexts: readonly string[]): boolean {
+  const { text, problems, unread, guessedFrom, template } = outline
   if (problems.length > 0 || unread || guessedFrom !== undefined || ALIAS.test(text)) return false
-  return !template || findTemplateParts(text).every(({ kind }) => kind === 'output')
+  // A condition that starts outside of a schema can end inside of it.
+  return !template || onlyPrints(text) || schemaTexts.every(onlyPrints)
 }
+
+const onlyPrints = (text: string): boolean => findTemplateParts(text).every(({ kind }) => kind === 'output')
+
+const deferredSchemas = new WeakSet<Node>()
+
+/** Whether reading the entries of a node would parse it. */
+export const isDeferredSchema = (node: Node): boolean => deferredSchemas.has(node)
 
 function defer(schema: MappingNode, parsedSchemas: () => Map<number, MappingNode>): void {
   schema.flow = false
+  deferredSchemas.add(schema)
   Object.defineProperty(schema, 'entries', { get: () => parsedSchemas().get(schema.start)?.entries ?? [] })
 }
 
@@ -99,16 +109,26 @@ export function parseAroundSchemas(text: string, parse: Parse): YamlDocument | u
   const outline = parse(withEmptySchemas(text, blocks))
   const schemaAt = schemasIn(outline.root)
   const schemas = blocks.flatMap(({ start }) => schemaAt.get(start) ?? [])
-  if (schemas.length < blocks.length || !isIndependent(outline)) return undefined
+  const schemaTexts = blocks.map(({ start, end }) => text.slice(start, end))
+  if (schemas.length < blocks.length || !isIndependent(outline, schemaTexts)) return undefined
   const parsedSchemas = once(() => schemasIn(parse(text).root))
   for (const schema of schemas) defer(schema, parsedSchemas)
-  return { ...outline, text, lineStarts: lineStartsOf(text) }
+  return { ...outline, text, lineStarts: lineStartsOf(text), textWithoutSchemas: replaceSchemas(text, blocks, '{}') }
 }
 
 /** The same document with the shortest schemas that are still deferred, to try quickly whether that works. */
-export function withShortSchemas(text: string, schemas: readonly Span[]): string {
-  const pieces = schemas.map(
-    ({ start }, i) => `${text.slice(schemas[i - 1]?.end ?? 0, start)}a: ${'a'.repeat(MIN_LENGTH)}`,
+export const withShortSchemas = (text: string, schemas: readonly Span[]): string =>
+  replaceSchemas(
+    text,
+    schemas.filter(({ start, end }) => onlyPrints(text.slice(start, end))),
+    `a: ${'a'.repeat(MIN_LENGTH)}`,
   )
+
+/** The same document with another text in place of each schema. */
+function replaceSchemas(text: string, schemas: readonly Span[], replacement: string): string {
+  const pieces = schemas.map(({ start }, i) => text.slice(schemas[i - 1]?.end ?? 0, start) + replacement)
   return pieces.join('') + text.slice(schemas.at(-1)?.end)
 }
+
+/** The text in which to search for the words of objects. */
+export const searchedTextOf = ({ text, textWithoutSchemas }: YamlDocument): string => textWithoutSchemas ?? text

@@ -20,6 +20,7 @@ const DEFERRED = {
   'a List': `kind: List\nitems:\n- ${DEFINITION.replaceAll('\n', '\n  ')}`,
   v1beta1: `kind: CustomResourceDefinition\nspec:\n  validation:\n${SCHEMA}`,
   'a template that fills in a value': DEFINITION.replace('Cluster', '{{ .Values.scope }}'),
+  'a condition around the definition': `{{- if .Values.crds }}\n${DEFINITION}{{- end }}\n`,
 }
 
 const PARSED_AT_ONCE = {
@@ -40,7 +41,8 @@ describe('a large schema', () => {
   for (const [title, text] of Object.entries({ ...DEFERRED, ...PARSED_AT_ONCE }))
     it(`has the same tree and lines as if it were parsed at once: ${title}`, () => {
       const options = { templates: true }
-      assert.deepEqual(parseDocument(text, options), parseWholeDocument(text, options))
+      const { textWithoutSchemas: _, ...document } = parseDocument(text, options)
+      assert.deepEqual(document, parseWholeDocument(text, options))
     })
 
   it('is parsed once, when its entries are used', () => {

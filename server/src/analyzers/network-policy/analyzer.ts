@@ -3,6 +3,7 @@ import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../analyzer.ts'
 import type { CheckContext } from '../context.ts'
+import { validateOnce } from '../context.ts'
 import type { Finding } from '../finding.ts'
 import { schemaOfKind } from '../schemas.ts'
 import { nullLabelFindings } from '../validation/label-without-value.ts'
@@ -24,6 +25,8 @@ import { workloadWithoutPoliciesRule } from './rules/unprotected-workloads.ts'
 import { analyzeNetworkPolicy } from './validate/analyze.ts'
 import { applyNetworkPolicyDefaults } from './validate/stored.ts'
 
+const analyzeOnce = validateOnce(analyzeNetworkPolicy)
+
 /** NetworkPolicies: which traffic pods accept and send. */
 const analyzer = defineAnalyzer<PolicyContext>({
   id: 'network-policy',
@@ -36,7 +39,7 @@ const analyzer = defineAnalyzer<PolicyContext>({
   },
   rules,
   read(object, context) {
-    const { model, findings } = analyzeNetworkPolicy(object, context)
+    const { model, findings } = analyzeOnce(object, context)
     return { model: createPolicyContext(object, model, context), findings: [...findings, ...nullLabels(object, model)] }
   },
   risks: (before, after) => findNetworkRisks(before.policy, after.policy),

@@ -3,7 +3,7 @@ import { pathSegmentName, subdomainName } from '../../kubernetes/name-rules.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
-import type { CheckContext } from '../context.ts'
+import type { ServerContext } from '../context.ts'
 import { type Finding, MAX_FINDINGS } from '../finding.ts'
 import { schemaOfKind } from '../schemas.ts'
 import { type ServedAs, typeHeaderFindings } from '../validation/cluster-header.ts'
@@ -28,7 +28,7 @@ const CHECKS_SELECTOR_VALUES: Minor = 26
 /** The object, and every error that kubectl and kube-apiserver would report for it. */
 export function analyzeRbacObject(
   object: KubernetesObject,
-  context: CheckContext,
+  context: ServerContext,
 ): { model: RbacObject; findings: Finding[] } {
   const { version } = context
   const isReadable = object.document.problems.length === 0

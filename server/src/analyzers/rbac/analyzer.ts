@@ -1,4 +1,5 @@
 import { defineAnalyzer } from '../analyzer.ts'
+import { validateOnce } from '../context.ts'
 import { schemaOfKind } from '../schemas.ts'
 import { findPermissionObstacle } from './allow/obstacle.ts'
 import { analyzeRbacObject } from './analyze.ts'
@@ -22,6 +23,8 @@ import { resolveBucketNames } from './sdewan/names.ts'
 import { removeSupersededFindings } from './sdewan/superseded.ts'
 import { applyRbacDefaults } from './stored.ts'
 
+const analyzeOnce = validateOnce(analyzeRbacObject)
+
 /** Roles, bindings and service accounts. */
 export default defineAnalyzer<RbacContext>({
   id: 'rbac',
@@ -39,7 +42,7 @@ export default defineAnalyzer<RbacContext>({
   read(object, context) {
     if (isGuardedObject(object, context.bucketPermission))
       return { model: createRbacContext(object, readGuardedObject(object), context), findings: [] }
-    const { model, findings: said } = analyzeRbacObject(object, context)
+    const { model, findings: said } = analyzeOnce(object, context)
     const { findings, verdicts } = removeSupersededFindings(said, object, context)
     return { model: createRbacContext(object, model, context, verdicts), findings }
   },

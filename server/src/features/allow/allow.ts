@@ -52,7 +52,12 @@ export function* allowRequests(
     else refused.push({ request: formatRequestTitle(request), reason })
   }
   const isPasted = accepted.some(request => originOf(request) !== 'typed')
-  const allowance = yield* findEdits(accepted, { start: createEmptyEdit(snapshot), options, isPasted })
+  const allowance = yield* findEdits(accepted, {
+    start: createEmptyEdit(snapshot),
+    options,
+    isPasted,
+    omissions: new Set(),
+  })
   if (refused.length === 0) return allowance
   return { ...allowance, isAllowed: false, remaining: [...refused, ...allowance.remaining] }
 }
@@ -62,13 +67,14 @@ export function* allowRequests(
  * follow.
  */
 function* findEdits(requests: readonly Request[], common: Omit<Search, 'questions'>): Task<Allowance> {
-  const { start, options } = common
+  const { start, options, omissions } = common
   const [questions = [], ...forOtherCopies] = yield* questionsForEachCopy(requests, start.snapshot, options)
   const search = { ...common, questions }
   const { edits, denied } = yield* searchEdits(search)
   const remaining = Array.from(denied, ([request, reason]) => ({ request: formatRequestTitle(request), reason }))
   const [best] = edits
-  if (!best && remaining.length > 0) return { edits: [], isAllowed: false, remaining }
+  if (!best && remaining.length > 0)
+    return { edits: [], isAllowed: false, remaining, ...(omissions.size > 0 && { advice: [...omissions] }) }
 
   const samples = best ? questions.map(question => question.requests[0]) : requests
   const notes = yield* listAssumptions(samples, start.snapshot, options)
@@ -79,7 +85,7 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
   const otherCopies = offered[0]?.otherCopies ?? []
   const otherSearches = forOtherCopies.map(ofCopy => ({ ...common, questions: ofCopy }))
   offered.push(...(yield* editOtherCopies(otherCopies, otherSearches)))
-  const advice = yield* adviseAfterEdit(best, otherCopies, search)
+  const advice = [...(yield* adviseAfterEdit(best, otherCopies, search)), ...omissions]
   return {
     ...withoutEdits,
     edits: distinctBy(offered, ({ files, objects }) => JSON.stringify([files, objects])),

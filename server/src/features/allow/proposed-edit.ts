@@ -81,10 +81,11 @@ export function* proposeValuesEdits(
   { obstacle, question }: Denial,
   earlier: ProposedEdit,
   isExact: boolean,
+  omissions: Set<string>,
 ): Task<(Proposal & ValuesRemedy)[]> {
   const { id } = findQuestionAnalyzer(question)
   const remedies = listRemedies(obstacle, isExact).filter(({ correction }) => !correction)
-  const inValues = yield* proposeValues({ ...obstacle, remedies }, listPolicyKinds(id), earlier.snapshot)
+  const inValues = yield* proposeValues({ ...obstacle, remedies }, listPolicyKinds(id), earlier.snapshot, omissions)
   const proposals = inValues.map(values => {
     const preference = isExact ? 'unusual' : preferenceOfValues(values, remedies, id)
     const start = withRemedy(earlier, values.remedy, preference, obstacle)

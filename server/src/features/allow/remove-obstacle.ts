@@ -78,7 +78,7 @@ const isUnbeatable = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
 function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<VerifiedEdit[]> {
   const { denial, earlier, search } = removal
   const byTitle: EditsByTitle = new Map()
-  for (const proposal of yield* proposeValuesEdits(denial, earlier, search.options.exact ?? false)) {
+  for (const proposal of yield* proposeValuesEdits(denial, earlier, search.options.exact ?? false, search.omissions)) {
     if (earlier !== search.start && [...byTitle.values()].some(edit => isUnbeatable(edit, earlier))) break
     const verified = yield* verifyPlaces(proposal, byTitle, removal)
     if (!verified) continue

@@ -8,6 +8,7 @@ import { type InstalledChart, installedChartOf } from '../../workspace/charts/in
 import {
   findListValues,
   findSwitchValues,
+  formatCutSearch,
   searchInTemplates,
   type ValueChange,
   type ValueSearch,
@@ -28,13 +29,18 @@ export interface ValuesRemedy {
 }
 
 /** Finds the values that may remove an obstacle. `kinds` are those of the objects that decide. */
-export function* proposeValues(obstacle: Obstacle, kinds: readonly string[], snapshot: Snapshot): Task<ValuesRemedy[]> {
+export function* proposeValues(
+  obstacle: Obstacle,
+  kinds: readonly string[],
+  snapshot: Snapshot,
+  omissions: Set<string>,
+): Task<ValuesRemedy[]> {
   const charts = new Set(
     obstacle.remedies
       .flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
       .flatMap(object => installedChartOf(object) ?? []),
   )
-  const byChart = yield* mapTask(charts, installed => editsForChart(installed, obstacle, kinds, snapshot))
+  const byChart = yield* mapTask(charts, installed => editsForChart(installed, obstacle, kinds, snapshot, omissions))
   return byChart.flat()
 }
 
@@ -47,6 +53,7 @@ function* editsForChart(
   { remedies, isPromising = () => true }: Obstacle,
   kinds: readonly string[],
   snapshot: Snapshot,
+  omissions: Set<string>,
 ): Task<ValuesRemedy[]> {
   const place = findValuesPlace(installed, snapshot)
   if (!place) return []
@@ -59,7 +66,8 @@ function* editsForChart(
     isDefault: place.isDefault,
   })
 
-  const switches = yield* findSwitchValues(search, isPromising)
+  const { switches, isCut } = yield* findSwitchValues(search, isPromising)
+  if (isCut) omissions.add(`${formatCutSearch(installed.chart)}.`)
   const inValues = switches.map(values =>
     toValuesRemedy({ title: `Set ${listAnd(values.map(formatSwitch))} in ${where}`, edits: [], isUsual: true }, values),
   )

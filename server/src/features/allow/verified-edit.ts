@@ -27,6 +27,8 @@ export interface Search {
   options: AllowOptions
   /** Whether any request is from pasted text. */
   isPasted: boolean
+  /** Collects the sentences about what the search had to leave out. */
+  omissions: Set<string>
 }
 
 export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({

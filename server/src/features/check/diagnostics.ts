@@ -11,7 +11,7 @@ import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { createTextObject } from '../../objects/text-object.ts'
-import { applyConfiguredSeverity } from '../../rules/severity.ts'
+import { applyConfiguredSeverity, isOff } from '../../rules/severity.ts'
 import { createBaseline } from '../../workspace/baseline.ts'
 import { findUnknownDefinitions } from '../../workspace/deployments.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
@@ -107,12 +107,16 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
   const written = supportedObjects(uri, document, { ...options, findKustomizeUse: snapshot?.findKustomizeUse })
   const listPolicies = () => snapshot?.written().policies ?? []
   const supported = written.map(policy => withStrictMode(withServerVersion(policy, listPolicies), listPolicies))
-  const { kept, remarks } = applyDisableComments(document, yield* collectFindings(uri, document, supported, settings))
+  // A disable comment for a rule that is off must not count as unused, so its document needs all rules.
+  const hasDisableComment = document.document.comments.some(({ text }) => text.includes('whichrule-disable'))
+  const isRuleOff = hasDisableComment ? undefined : (ruleId: string) => isOff({ rule: ruleId }, options)
+  const findings = yield* collectFindings(uri, document, supported, { ...settings, isRuleOff })
+  const { kept, remarks } = applyDisableComments(document, findings)
   const known = isIncomplete ? undefined : snapshot
   const expectations = yield* checkExpectations(uri, document, supported, { ...options, snapshot: known })
   const inComments = [
     ...locateTextFindings(uri, document, 'comment', remarks),
-    ...expectations.flatMap(({ host, findings }) => locateFindings(host, 'comment', findings)),
+    ...expectations.flatMap(expectation => locateFindings(expectation.host, 'comment', expectation.findings)),
   ]
   // Severities are applied last, so that a comment for a rule that is switched off does not count as unused.
   const reports = [...kept, ...inComments].flatMap(report =>

@@ -11,11 +11,11 @@ import type { FindOld } from '../../workspace/baseline.ts'
 import { admittedPolicies } from '../../workspace/choice/admitted.ts'
 import { type Cluster, getClusterPart } from '../../workspace/cluster.ts'
 import { formatMinors, listMinors, resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import { createTogetherTest } from '../../workspace/together.ts'
 import { withAssumedVersion } from './assumed-version.ts'
 import { findChartOfTemplate } from './chart-of.ts'
+import type { CheckSettings } from './check-settings.ts'
 import { withoutTemplateArtifacts } from './template-findings.ts'
 
 /** A finding with the analyzer that reported it. */
@@ -44,14 +44,15 @@ export interface Surroundings {
 /** The problems in every version of the range. */
 export function checkPolicy(
   { object, analyzer }: SupportedObject,
-  options: CheckOptions & { snapshot?: Snapshot | undefined },
+  options: CheckOptions & Pick<CheckSettings, 'snapshot' | 'isRuleOff'>,
   { cluster, findOld, isSwitchedOnForCheck }: Surroundings,
 ): AnalyzerFinding[] {
-  const { kubernetesVersion, snapshot } = options
+  const { kubernetesVersion, snapshot, isRuleOff } = options
   const { gates, bucketPermission } = resolveServerSettings(options)
   if (object.isStored && analyzer.storage?.isDefault?.(object, resolveVersionRange(kubernetesVersion).to)) return []
   const context: Omit<CheckContext, 'version'> = {
     gates,
+    isRuleOff,
     isVersionAssumed: (kubernetesVersion ?? object.clusterVersion) === undefined,
     bucketPermission,
     old: findOld?.(object, analyzer),

@@ -1,4 +1,5 @@
 /** The problems of a document's text, which keep kubectl or kube-apiserver from reading its objects. */
+
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
@@ -6,6 +7,7 @@ import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { isForcedAuditPolicy } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
+import { searchedTextOf } from '../../yaml/schemas.ts'
 import { missingSeparatorFindings } from './missing-separator.ts'
 import { reportNotAMapping, syntaxFindings } from './syntax.ts'
 
@@ -24,18 +26,20 @@ export function textFindings(place: StreamDocument, options: CheckOptions, analy
   // kube-apiserver only reads the first document of an audit policy, so a separator would not help there.
   const mayHaveSeveral = hasSupported
     ? analyzer.id !== 'audit-policy'
-    : mayContainSupportedObject(place.document.text, analyzers)
+    : mayContainSupportedObject(searchedTextOf(place.document), analyzers)
   return mayHaveSeveral ? missingSeparatorFindings(place.document) : []
 }
 
 /** The text cannot be read, but names a supported group with a version, and no kind that is unsupported. */
-const mentionsUs = ({ document: { text } }: StreamDocument): boolean =>
-  analyzers.some(
+function mentionsUs({ document }: StreamDocument): boolean {
+  const text = searchedTextOf(document)
+  return analyzers.some(
     ({ group, kinds: names }) =>
       text.includes(`${group}/v`) &&
       text.replaceAll(`.${group}/`, '').includes(`${group}/v`) &&
       (names.some(name => text.includes(name)) || !text.includes('kind:')),
   )
+}
 
 /** A comment of Helm can contain "---", and then it starts and ends in different documents. */
 const isInComment = ({ document: { text } }: StreamDocument): boolean =>

@@ -8,7 +8,7 @@ import { withoutDeployments } from '../../api/answer-notes.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { once } from '../../base/memoize.ts'
-import { completedTask, type Task } from '../../base/task.ts'
+import type { Task } from '../../base/task.ts'
 import { capitalize } from '../../base/wording.ts'
 import { canBeDownloaded, canScopeHold, type Gap } from '../../cluster/gap.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
@@ -25,7 +25,7 @@ import type { ComparedAnswer, Condition } from './compare.ts'
 import { createQueryContext, type QueryContext, type SnapshotQuery } from './context.ts'
 import { findGapConditions } from './gaps.ts'
 import { describeDeployments, notesOnUnread } from './provenance.ts'
-import { describeLeftOut, describeSwitches, type Outcome } from './remarks.ts'
+import { describeCutSearches, describeLeftOut, describeSwitches, type Outcome } from './remarks.ts'
 import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
 
 export interface SnapshotAnswer<T> extends ComparedAnswer<T> {
@@ -77,10 +77,12 @@ export function* askSnapshot<T>(
     hasNoDeployment: choice.isEmpty,
     gaps: allGaps.filter(({ scope }) => canScopeHold(scope, { kinds: listPolicyKinds(query.analyzer.id) })),
     byName,
-    provenance: () =>
-      hasNoVerdict
-        ? completedTask(describeAbsence(context, shown, allGaps))
-        : describeProvenance(context, outcome, options),
+    *provenance() {
+      const about = hasNoVerdict
+        ? describeAbsence(context, shown, allGaps)
+        : yield* describeProvenance(context, outcome, options)
+      return { ...about, notes: [...about.notes, ...(yield* describeCutSearches(context, shown, options))] }
+    },
   }
 }
 

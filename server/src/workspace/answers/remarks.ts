@@ -3,15 +3,19 @@
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import { isNamedSubject } from '../../analyzers/reads.ts'
 import { titleOfDeployment } from '../../api/answer-notes.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
+import { toReleaseChoice } from '../charts/chart-deployment.ts'
+import { formatCutSearch } from '../charts/policy-templates.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { type ClusterChoice, joinGroup } from '../choice/clusters.ts'
 import { listPolicyKinds } from '../choice/contents.ts'
 import type { LeftOut } from '../choice/left-out.ts'
 import { hasSubject, mayHaveSubject } from '../choice/query.ts'
+import { listChartsWithCutSearch } from '../choice/releases.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { ComparedAnswer } from './compare.ts'
@@ -51,6 +55,20 @@ export function* describeSwitches<T>(
   const alone = (yield* mapTask(switches, describe)).flat()
   const remarks = alone.length === 0 && together ? yield* describe(together) : alone
   return untried > 0 ? [...remarks, { text: `Not tried: ${untried} more of the files that are switched off` }] : remarks
+}
+
+/** Says so if the search for the values that switch a missing subject on has used up its budget. */
+export function* describeCutSearches<T>(
+  { snapshot, query: { subjects } }: QueryContext<T>,
+  { deployments }: ChosenCluster,
+  options: ExplainOptions,
+): Task<string[]> {
+  const missing = subjects.filter(
+    subject => !deployments.some(deployment => hasSubject(deployment, subject) || mayHaveSubject(deployment, subject)),
+  )
+  const { charts } = yield* snapshot.deployments()
+  const cut = yield* listChartsWithCutSearch(charts, missing, subjects, toReleaseChoice(options))
+  return cut.map(({ chart }) => formatCutSearch(chart))
 }
 
 /** The remarks on the deployments that were not asked, and on those that were asked although no entry point applies them. */

@@ -9,7 +9,12 @@ import type { Gap } from '../../cluster/gap.ts'
 import { IN_DEPLOYMENT } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import { type Coverage, coverStatements } from '../../helm/cover.ts'
-import { coverTemplates, findArgumentsToSwitchOn, findSwitchArguments } from '../../helm/offered-values.ts'
+import {
+  coverTemplates,
+  findArgumentsToSwitchOn,
+  findSwitchArguments,
+  type Switches,
+} from '../../helm/offered-values.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
 import { formatMinor } from '../../kubernetes/version.ts'
 import type { Deployment } from '../deployment.ts'
@@ -71,13 +76,13 @@ export interface ChartDeployment extends Deployment {
   coverChanges(counterpartOf: CounterpartOf): Task<Coverage>
   /** The further values with which it runs all conditional statements of its templates for these kinds. */
   coverKinds(kinds: readonly string[]): Task<Coverage>
-  /** For each object of these kinds that its values switch off, the arguments of --set that switch it on. */
-  findSwitches(kinds: readonly string[]): Task<string[][]>
 }
 
 export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
 
 export interface InstallableChart {
+  /** For each object of these kinds that the values switch off in a release, the arguments of --set that switch it on. */
+  findSwitches(choice: ReleaseChoice, kinds: readonly string[]): Task<Switches<string>>
   chart: Chart
   definition: DeploymentDefinition
   /** An option or .whichrule.yaml defines it. */
@@ -115,7 +120,7 @@ export function findInstallableChart(
 }
 
 /** What all releases of a chart have in common. A file of values that is missing is its path. */
-interface ChartInputs extends Omit<InstallableChart, 'deploy' | 'files'> {
+interface ChartInputs extends Omit<InstallableChart, 'deploy' | 'findSwitches' | 'files'> {
   valuesFiles: readonly (ChartFile | string)[]
   files: ReadonlyMap<string, ReturnType<Project['fileAt']>>
 }
@@ -127,13 +132,41 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
     choiceAsJson => onceTask(() => deployRelease(inputs, JSON.parse(choiceAsJson))),
     RELEASES_KEPT,
   )
-  function deploy({ kubernetesVersion, set = [], onlyKinds, ...choice }: ReleaseChoice): Task<ChartDeployment> {
+  function serializeChoice({ kubernetesVersion, set = [], onlyKinds, ...choice }: ReleaseChoice): string {
     // Helm accepts capitals in the name of a chart, but not in that of a release.
     const release = definition.release ?? choice.release ?? chart.name.toLowerCase()
     const namespace = definition.namespace ?? choice.namespace ?? 'default'
-    return releases(JSON.stringify({ kubernetesVersion, release, namespace, set, onlyKinds }))()
+    return JSON.stringify({ kubernetesVersion, release, namespace, set, onlyKinds })
   }
-  return { chart, definition, isNamed, path, files: new Set(files.keys()), deploy }
+  // They are kept apart from the releases, because trying the switches pushes their own release out of that cache.
+  const switches = memoizeLast(
+    choiceAsJson => onceTask(() => findSwitchesOfKinds(inputs, JSON.parse(choiceAsJson))),
+    RELEASES_KEPT,
+  )
+  return {
+    chart,
+    definition,
+    isNamed,
+    path,
+    files: new Set(files.keys()),
+    deploy: choice => releases(serializeChoice(choice))(),
+    findSwitches: (choice, onlyKinds) => switches(serializeChoice({ ...choice, onlyKinds }))(),
+  }
+}
+
+function findSwitchesOfKinds(inputs: ChartInputs, choice: ReleaseChoice): Task<Switches<string>> {
+  const { onlyKinds: kinds = [] } = choice
+  const search = searchInTemplates({ chart: inputs.chart, release: toRelease(inputs, choice) }, kinds)
+  return findSwitchArguments(search, text => listWrittenKinds(text).some(kind => kinds.includes(kind)))
+}
+
+function toRelease({ chart, definition, valuesFiles }: ChartInputs, choice: ReleaseChoice): Release {
+  const { kubernetesVersion, release: name = chart.name, namespace = 'default', set = [] } = choice
+  const values = [
+    ...valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file })),
+    ...[...(definition.set ?? []), ...set].map(argument => ({ set: argument })),
+  ]
+  return { name, namespace, kubernetesVersion, values }
 }
 
 /**
@@ -142,11 +175,11 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
  */
 function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Installation): Task<ChartDeployment> {
   const { chart, definition, path, valuesFiles, files } = inputs
-  const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
+  const { set: added = [] } = choice
   const set = [...(definition.set ?? []), ...added]
   const knownFiles = valuesFiles.filter(file => typeof file !== 'string')
-  const values = [...knownFiles.map(file => ({ file })), ...set.map(argument => ({ set: argument }))]
-  const release: Release = { name, namespace, kubernetesVersion, values }
+  const release = toRelease(inputs, choice)
+  const { name, namespace } = release
   const built = yield* installRelease(chart, release, filePath => files.get(filePath), {
     base,
     onlyKinds: choice.onlyKinds,
@@ -192,12 +225,8 @@ function createValueSearches(
   chart: Chart,
   release: Release,
   withValues: ChartDeployment['withValues'],
-): Pick<ChartDeployment, 'withValues' | 'withTemplate' | 'coverChanges' | 'coverKinds' | 'findSwitches'> {
+): Pick<ChartDeployment, 'withValues' | 'withTemplate' | 'coverChanges' | 'coverKinds'> {
   const switches = memoize((template: ChartFile) => onceTask(() => findArgumentsToSwitchOn(chart, release, template)))
-  const switchesOfKinds = memoize((kinds: readonly string[]) => {
-    const startsObject = (text: string) => listWrittenKinds(text).some(kind => kinds.includes(kind))
-    return onceTask(() => findSwitchArguments(searchInTemplates({ chart, release }, kinds), startsObject))
-  })
   return {
     withValues,
     *withTemplate(template) {
@@ -211,7 +240,6 @@ function createValueSearches(
       return { ...coverage, decidedByCluster: yield* findPlacesDecidedByCluster(changed, chart, release, coverage) }
     },
     coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
-    findSwitches: kinds => switchesOfKinds(kinds)(),
   }
 }
 

@@ -1,8 +1,10 @@
 /** The release of a chart that rules run on. No problem may follow from what is only assumed about it. */
+
 import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import type { ChartFile } from '../../helm/types.ts'
 import { withTextAt } from '../../objects/changed-tree.ts'
 import { createKubernetesObject } from '../../objects/object.ts'
 import type { Deployment } from '../deployment.ts'
@@ -33,7 +35,7 @@ export function* listCheckedReleases(
   const affectsAllTemplates =
     /(?:^|\/)(?:values\.yaml|_[^/]*)$/.test(path) || values.some(valuesFile => resolvePath(valuesFile) === path)
   const switchedOffTemplates = release.silent.filter(
-    file => (affectsAllTemplates || file.path === path) && mayContainSupportedObject(file.text(), analyzers),
+    file => (affectsAllTemplates || file.path === path) && mayPrintSupportedObject(file),
   )
   const switchedOnReleases = yield* mapTask(switchedOffTemplates, release.withTemplate)
   const switchesByRelease = new Map([[release, [] as readonly string[]]])
@@ -45,6 +47,9 @@ export function* listCheckedReleases(
     hasDefaultValues: values.length + set.length === 0,
   }))
 }
+
+/** It is asked for each file of a chart, and a template of CRDs can have megabytes. */
+const mayPrintSupportedObject = memoizeByObject((file: ChartFile) => mayContainSupportedObject(file.text(), analyzers))
 
 /** Its objects are then like those of plain files without a namespace, which can be applied to any. */
 const inAnyNamespace = memoizeByObject(

@@ -19,3 +19,6 @@ export function searchInTemplates({ chart, release }: InstalledChart, kinds: rea
   const templates = [...files].filter(file => canPrintKind(file, kinds))
   return { chart, release, templates: new Set(templates) }
 }
+
+export const formatCutSearch = ({ name }: InstalledChart['chart']): string =>
+  `Not tried: further values of the chart ${name}, because the search took too many steps`

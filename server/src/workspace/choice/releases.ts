@@ -69,21 +69,45 @@ export function* chooseRelease(
   subjects: readonly Subject[],
   choice: ReleaseChoice,
 ): Task<ChartDeployment> {
-  const withDefaultValues = yield* findNamedRelease(chart, subjects, choice)
-  const prefix = `${chart.chart.name}-`
-  const components = subjects.filter(subject => isProgram(subject) && subject.name?.includes(prefix))
-  const isExplained = (subject: Subject) =>
-    hasSubject(withDefaultValues, subject) && !withDefaultValues.release.includes(prefix)
-  const [unexplained] = components.filter(subject => !isExplained(subject))
-  if (!unexplained) return withDefaultValues
-  const switches = yield* withDefaultValues.findSwitches(
-    unexplained.type === 'account' ? ACCOUNT_KINDS : WORKLOAD_KINDS,
-  )
-  const switchedOn = yield* mapTask(switches, set => findNamedRelease(chart, subjects, { ...choice, set }))
-  const [best = withDefaultValues] = [withDefaultValues, ...switchedOn]
+  const { withDefaultValues, components, kinds, switches } = yield* searchSwitches(chart, subjects, choice)
+  const switchedOn = yield* mapTask(switches, function* (set) {
+    // Most switches are for other components, which the few templates of these kinds already show.
+    const trial = yield* findNamedRelease(chart, subjects, { ...choice, set, onlyKinds: kinds })
+    return countSubjects(trial, components) > 0 ? yield* findNamedRelease(chart, subjects, { ...choice, set }) : []
+  })
+  const [best = withDefaultValues] = [withDefaultValues, ...switchedOn.flat()]
     .filter(release => countSubjects(release, components) > 0)
     .sort((a, b) => countSubjects(b, subjects) - countSubjects(a, subjects) || a.release.length - b.release.length)
   return best
+}
+
+/** The subjects that are named like components of the chart, and the values that may switch them on if it lacks one. */
+function* searchSwitches(chart: InstallableChart, subjects: readonly Subject[], choice: ReleaseChoice) {
+  const withDefaultValues = yield* findNamedRelease(chart, subjects, choice)
+  const components = subjects.filter(subject => isNamedLikeComponent(subject, chart))
+  const isNamedLikeRelease = withDefaultValues.release.includes(`${chart.chart.name}-`)
+  const unexplained = components.find(subject => isNamedLikeRelease || !hasSubject(withDefaultValues, subject))
+  const kinds = unexplained?.type === 'account' ? ACCOUNT_KINDS : WORKLOAD_KINDS
+  const { release, namespace } = withDefaultValues
+  const result = unexplained
+    ? yield* chart.findSwitches({ ...choice, release, namespace }, kinds)
+    : { switches: [], isCut: false }
+  return { ...result, withDefaultValues, components, kinds }
+}
+
+const isNamedLikeComponent = (subject: Subject, { chart }: InstallableChart): boolean =>
+  isProgram(subject) && subject.name?.includes(`${chart.name}-`) === true
+
+/** The charts whose values may switch a missing subject on, although `chooseRelease` has found none that do. */
+export function* listChartsWithCutSearch(
+  charts: readonly InstallableChart[],
+  missing: readonly Subject[],
+  subjects: readonly Subject[],
+  choice: ReleaseChoice,
+): Task<InstallableChart[]> {
+  const candidates = charts.filter(chart => missing.some(subject => isNamedLikeComponent(subject, chart)))
+  const searches = yield* mapTask(candidates, chart => searchSwitches(chart, subjects, choice))
+  return candidates.filter((_, i) => searches[i]?.isCut)
 }
 
 const ACCOUNT_KINDS = ['ServiceAccount']
@@ -101,7 +125,7 @@ function* findNamedRelease(
   const named = subjects.filter(canBeNamedAfterRelease)
   const defaultCount = countSubjects(byDefault, named)
   if (chart.definition.release !== undefined || defaultCount === named.length) return byDefault
-  const probe = yield* chart.deploy({ kubernetesVersion: choice.kubernetesVersion, release: PROBE, set: choice.set })
+  const probe = yield* chart.deploy({ ...choice, release: PROBE, namespace: undefined })
   const missing = named.filter(subject => !hasSubject(byDefault, subject))
   let withLabel: ChartDeployment | undefined
   for (const name of listReleaseNames(named, byDefault, probe)) {

@@ -1,12 +1,14 @@
-import { isDeepTree } from '../../yaml/deep.ts'
+import { MAX_DEPTH } from '../../yaml/deep.ts'
 import { deref } from '../../yaml/fields.ts'
 import { keyName } from '../../yaml/key.ts'
 import type { Path } from '../../yaml/path.ts'
+import { isDeferredSchema } from '../../yaml/schemas.ts'
 import type { Node, ScalarNode } from '../../yaml/tree.ts'
 
 /**
  * Passes each scalar key and value of a tree through `replace`, and returns the same tree if none changes. A node with
- * aliases is only replaced once. An extremely deep tree is left as it is, because the recursion would overflow the stack.
+ * aliases is only replaced once. Extremely deep levels are left as they are, because the recursion would overflow the stack.
+ * So are the large schemas of CRDs, which would have to be parsed for it.
  */
 export function replaceScalars<T extends Node>(root: T, replace: (old: ScalarNode, path: () => Path) => Node): T {
   const replacedAnchors = new Map<Node, Node>()
@@ -21,7 +23,7 @@ export function replaceScalars<T extends Node>(root: T, replace: (old: ScalarNod
   }
   function replaceNode(node: Node): Node {
     if (node.type === 'scalar') return replace(node, () => [...path])
-    if (node.type === 'alias') return node
+    if (node.type === 'alias' || path.length >= MAX_DEPTH || isDeferredSchema(node)) return node
     if (node.anchor !== undefined) replacedAnchors.set(node, node)
     if (node.type === 'sequence') {
       const items = node.items.map((item, i) => {
@@ -36,5 +38,5 @@ export function replaceScalars<T extends Node>(root: T, replace: (old: ScalarNod
     })
     return entries.some((entry, i) => entry !== node.entries[i]) ? { ...node, entries } : node
   }
-  return isDeepTree(root) ? root : (replaceNode(root) as T)
+  return replaceNode(root) as T
 }

@@ -5,7 +5,7 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { validateObjectMeta } from '../../../objects/validate-object-meta.ts'
 import { validateSelector } from '../../../objects/validate-selector.ts'
-import type { CheckContext } from '../../context.ts'
+import type { ServerContext } from '../../context.ts'
 import { type Finding, MAX_FINDINGS } from '../../finding.ts'
 import { schemaOfKind } from '../../schemas.ts'
 import { type ServedAs, typeHeaderFindings } from '../../validation/cluster-header.ts'
@@ -36,7 +36,7 @@ const CHECKS_SELECTOR_VALUES: Minor = 26
 /** The policy, and all errors of kubectl and kube-apiserver, or the warnings if they accept it. */
 export function analyzeNetworkPolicy(
   object: KubernetesObject,
-  context: CheckContext,
+  context: ServerContext,
 ): { model: NetworkPolicy; findings: Finding[] } {
   const { version } = context
   const schema = schemaOfKind('network-policy', version)
@@ -83,7 +83,7 @@ function readOld(object: KubernetesObject): Old {
 }
 
 /** ValidationOptionsForNetworking: a newer check does not reject values that the object had before. */
-function optionsFor({ version, gates }: CheckContext, old: Old | undefined): PeerValidationOptions {
+function optionsFor({ version, gates }: ServerContext, old: Old | undefined): PeerValidationOptions {
   const oldSelectorInvalid =
     old !== undefined && validateSelector(old.policy.podSelector, '', { values: true }).length > 0
   return {

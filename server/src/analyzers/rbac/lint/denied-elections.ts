@@ -80,7 +80,7 @@ function canUseSomeLease(verb: string, grantee: Grantee): boolean {
   })
   const names = listBindings(grantee)
     .flatMap(index.grantedRules)
-    .flatMap(({ rule }) => rule.resourceNames)
+    .flatMap(({ rule }) => (listsLeases(rule) ? rule.resourceNames : []))
   return ['', ...new Set(names)].some(name => authorize({ ...request, name }, index).allowed)
 }
 
@@ -107,4 +107,7 @@ function mayGetLeasesWhenApplied({ model: account, namespace }: DeniedElection['
 }
 
 const mayGrantLeases = ({ complete, rules }: GrantedRole): boolean =>
-  !complete || rules.some(({ rule }) => rule.resources.includes('leases') || rule.resources.includes('*'))
+  !complete || rules.some(({ rule }) => listsLeases(rule))
+
+const listsLeases = ({ resources }: { resources: readonly string[] }): boolean =>
+  resources.includes('leases') || resources.includes('*')
