@@ -70,14 +70,17 @@ export function* chooseRelease(
   choice: ReleaseChoice,
 ): Task<ChartDeployment> {
   const { withDefaultValues, components, kinds, switches } = yield* searchSwitches(chart, subjects, choice)
+  const compare = (a: ChartDeployment, b: ChartDeployment, counted = subjects) =>
+    countSubjects(b, counted) - countSubjects(a, counted) || a.release.length - b.release.length
   const switchedOn = yield* mapTask(switches, function* (set) {
     // Most switches are for other components, which the few templates of these kinds already show.
     const trial = yield* findNamedRelease(chart, subjects, { ...choice, set, onlyKinds: kinds })
-    return countSubjects(trial, components) > 0 ? yield* findNamedRelease(chart, subjects, { ...choice, set }) : []
+    const isBetter = countSubjects(trial, components) > 0 && compare(trial, withDefaultValues, components) < 0
+    return isBetter ? yield* findNamedRelease(chart, subjects, { ...choice, set }) : []
   })
   const [best = withDefaultValues] = [withDefaultValues, ...switchedOn.flat()]
     .filter(release => countSubjects(release, components) > 0)
-    .sort((a, b) => countSubjects(b, subjects) - countSubjects(a, subjects) || a.release.length - b.release.length)
+    .sort(compare)
   return best
 }
 
