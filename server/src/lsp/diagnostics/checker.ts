@@ -51,7 +51,7 @@ export interface FileContext {
   /** The number of the latest change that can affect the problems of other documents. */
   revision: number
   /** Returns the line of the document that the user is typing on. It is absent if no problems may be held back. */
-  writingIn?(document: YamlDocument): number | undefined
+  writingIn?: ((document: YamlDocument) => number | undefined) | undefined
 }
 
 export type Checker = DocumentCache<Checked, FileContext>
@@ -197,13 +197,6 @@ export function fileContextWithoutBuild(
     locate: () => undefined,
   }
 }
-
-/** The context for a document that the snapshot has in another version. Rules get no other objects in it. */
-export const withoutRelatedFiles = (fileContext: FileContext): FileContext => ({
-  ...fileContext,
-  isIncomplete: true,
-  locate: () => undefined,
-})
 
 /** No real revision has this number, so results from incomplete files are checked again after all files were read. */
 const REVISION_WHILE_READING = -1

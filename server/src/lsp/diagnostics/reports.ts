@@ -8,7 +8,7 @@ import type { Workspace } from '../files/workspace.ts'
 import type { FileSettings } from '../scopes.ts'
 import { runCancellable } from '../turn.ts'
 import type { Checked, Checker, FileContext } from './checker.ts'
-import { createChecker, createFileContext, type LookupSources, withoutRelatedFiles } from './checker.ts'
+import { createChecker, createFileContext, fileContextWithoutBuild, type LookupSources } from './checker.ts'
 import { limitDiagnostics } from './most-diagnostics.ts'
 import { moveDiagnostics } from './place-diagnostic.ts'
 import type { DiagnosticWriter } from './to-diagnostic.ts'
@@ -25,7 +25,7 @@ export interface Report {
 /** The result of the last check of a file with all related files. */
 interface FullCheck {
   documents: DocumentDiagnostics[]
-  fileContext: FileContext
+  writingIn: FileContext['writingIn']
 }
 
 interface Sources extends LookupSources {
@@ -71,14 +71,14 @@ export function createDiagnosticReports(client: Client, sources: Sources): Repor
     return { version, id, items: limitDiagnostics(items.flat()) }
   }
 
-  function reportWhileTyping(document: OpenDocument, fullCheck: FullCheck): Report {
-    const before = withoutRelatedFiles(fullCheck.fileContext)
-    const contexts = { before, now: { ...before, writingIn: createWritingLineFinder(document) } }
-    const lists = updateDiagnostics(fullCheck.documents, document.stream().documents, (streamDocument, version) => {
-      const checked = standaloneChecker.get(document.uri, streamDocument, contexts[version])
-      return toFileDiagnostics(checked, streamDocument.line, before)
+  function checkWhileTyping(document: OpenDocument, options: CheckOptions, last: FullCheck): Task<Diagnostic[][]> {
+    const withoutBuild = fileContextWithoutBuild(sources, document.uri, options)
+    const writingIn = { before: last.writingIn, now: createWritingLineFinder(document) }
+    return updateDiagnostics(last.documents, document.stream().documents, function* (streamDocument, version) {
+      const fileContext = { ...withoutBuild, writingIn: writingIn[version] }
+      const checked = yield* standaloneChecker.getTask(document.uri, streamDocument, fileContext)
+      return toFileDiagnostics(checked, streamDocument.line, fileContext)
     })
-    return toReport(document, lists)
   }
 
   function* checkFile(document: OpenDocument, options: CheckOptions): Task<FullCheck> {
@@ -90,7 +90,16 @@ export function createDiagnosticReports(client: Client, sources: Sources): Repor
       const checked = yield* checker.getTask(document.uri, streamDocument, fileContext)
       return { streamDocument, diagnostics: toFileDiagnostics(checked, streamDocument.line, fileContext) }
     })
-    return { documents: checkedDocuments, fileContext }
+    return { documents: checkedDocuments, writingIn: fileContext.writingIn }
+  }
+
+  /** Returns undefined if it was stopped. */
+  async function checkWithRelatedFiles(document: OpenDocument, options: CheckOptions, mustStop: () => boolean) {
+    if (!(await workspace.whenBuilt(document.uri, mustStop))) return undefined
+    const fullCheck = await runCancellable(checkFile(document, options), mustStop)
+    if (!fullCheck || mustStop()) return undefined
+    fullChecks.set(document.uri, fullCheck)
+    return fullCheck.documents.map(({ diagnostics }) => diagnostics)
   }
 
   return {
@@ -98,19 +107,14 @@ export function createDiagnosticReports(client: Client, sources: Sources): Repor
       if (isDisabled) return toReport(document, [])
       const findCheckToUpdate = () =>
         canSendLater && documents.typing.isActive() ? fullChecks.get(document.uri) : undefined
-      const mustStop = () => isStale() || findCheckToUpdate() !== undefined
       while (!isStale()) {
-        const lastCheck = findCheckToUpdate()
-        if (lastCheck) return reportWhileTyping(document, lastCheck)
-        if (!(await workspace.whenBuilt(document.uri, mustStop))) continue
         const { revision } = document
-        const fullCheck = await runCancellable(checkFile(document, options), mustStop)
-        if (!fullCheck || document.revision !== revision) continue
-        fullChecks.set(document.uri, fullCheck)
-        return toReport(
-          document,
-          fullCheck.documents.map(({ diagnostics }) => diagnostics),
-        )
+        const lastCheck = findCheckToUpdate()
+        const isOutdated = () => isStale() || document.revision !== revision
+        const lists = lastCheck
+          ? await runCancellable(checkWhileTyping(document, options, lastCheck), isOutdated)
+          : await checkWithRelatedFiles(document, options, () => isOutdated() || findCheckToUpdate() !== undefined)
+        if (lists && !isOutdated()) return toReport(document, lists)
       }
       return undefined
     },

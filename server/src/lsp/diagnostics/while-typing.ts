@@ -4,6 +4,7 @@
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
+import { mapTask, type Task } from '../../base/task.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { splitLinesWithBreaks } from '../edited-text.ts'
 import { moveRange } from './to-diagnostic.ts'
@@ -15,43 +16,42 @@ export interface DocumentDiagnostics {
 }
 
 /** Checks a document without the other files, as it was at the last pause or as it is now. */
-type CheckAlone = (streamDocument: StreamDocument, version: 'before' | 'now') => Diagnostic[]
+type CheckAlone = (streamDocument: StreamDocument, version: 'before' | 'now') => Task<Diagnostic[]>
 
-/** Returns a list of diagnostics for each document that has not changed since `before`, and one for all that have. */
-export function updateDiagnostics(
+/** Returns a list of diagnostics for each document. The first edited document has those of all edited ones. */
+export function* updateDiagnostics(
   before: readonly DocumentDiagnostics[],
   documents: readonly StreamDocument[],
   checkAlone: CheckAlone,
-): Diagnostic[][] {
-  const replaced = new Map(before.map(checked => [checked.streamDocument.document, checked]))
-  const edited: StreamDocument[] = []
-  const editedDiagnostics: Diagnostic[] = []
-  const lists = documents.map(streamDocument => {
-    const unchanged = replaced.get(streamDocument.document)
-    replaced.delete(streamDocument.document)
+): Task<Diagnostic[][]> {
+  const checkedBefore = new Map(before.map(checked => [checked.streamDocument.document, checked]))
+  const present = new Set(documents.map(({ document }) => document))
+  const replaced = before.filter(({ streamDocument }) => !present.has(streamDocument.document))
+  const edited = documents.filter(({ document }) => !checkedBefore.has(document))
+  const ofEdited = yield* checkEdited(replaced, edited, checkAlone)
+  return documents.map(streamDocument => {
+    const unchanged = checkedBefore.get(streamDocument.document)
     if (unchanged) return moveAll(unchanged.diagnostics, streamDocument.line - unchanged.streamDocument.line)
-    return edited.push(streamDocument) === 1 ? editedDiagnostics : []
+    return streamDocument === edited[0] ? ofEdited : []
   })
-  editedDiagnostics.push(...checkEdited([...replaced.values()], edited, checkAlone))
-  return lists
 }
 
 /**
  * Other files can add a problem, such as a missing role. They can also take one away, such as that of a disable comment that
  * seems unused.
  */
-function checkEdited(
+function* checkEdited(
   replaced: readonly DocumentDiagnostics[],
   edited: readonly StreamDocument[],
   checkAlone: CheckAlone,
-): Diagnostic[] {
+): Task<Diagnostic[]> {
   const oldDocuments = replaced.map(({ streamDocument }) => streamDocument)
   const follow = createEditFollower(oldDocuments, edited)
   const withOtherFiles = replaced.flatMap(({ diagnostics }) => diagnostics)
-  const aloneBefore = oldDocuments.flatMap(streamDocument => checkAlone(streamDocument, 'before'))
+  const aloneBefore = (yield* mapTask(oldDocuments, streamDocument => checkAlone(streamDocument, 'before'))).flat()
   const added = subtract(withOtherFiles, aloneBefore).flatMap(follow)
   const takenAway = subtract(aloneBefore, withOtherFiles).flatMap(follow)
-  const alone = edited.flatMap(streamDocument => checkAlone(streamDocument, 'now'))
+  const alone = (yield* mapTask(edited, streamDocument => checkAlone(streamDocument, 'now'))).flat()
   return [...subtract(alone, [...takenAway, ...added]), ...added]
 }
 

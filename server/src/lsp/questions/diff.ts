@@ -82,8 +82,8 @@ export async function diffOfFileGroup(session: Session, group: string): Promise<
 const ONLY_SELECTED = 'Only the selected deployment is compared.'
 
 /**
- * Returns the group's files as they are in the baseline. The snapshot is reused while the user types. Otherwise, the
- * problems in a file of 100 policies take five times as long after each key.
+ * Returns the group's files as they are in the baseline. The snapshot is reused between edits, so that it is not
+ * built again at each pause in typing.
  */
 function getBaselineSnapshot(session: Session, group: string, after: Snapshot): Snapshot {
   const files = listBaselineFiles(session, group, after)
