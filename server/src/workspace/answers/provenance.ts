@@ -27,7 +27,7 @@ interface ClusterUse {
 }
 
 /**
- * The "Deployments" and "Assumes" lines of an answer. If there are only plain files in one cluster, and they repeat no
+ * The "In" and "Assumes" lines of an answer. If there are only plain files in one cluster, and they repeat no
  * object, no deployment is named.
  */
 export function* describeDeployments(

@@ -38,7 +38,6 @@ const readGenerators = memoizeByObject(({ object }: Kustomization) => {
 export const listGeneratorFiles = (kustomization: Kustomization): string[] =>
   readGenerators(kustomization).flatMap(({ envs, files }) => [...envs, ...files.map(({ path }) => path)])
 
-/** The content of a file that was not read is a placeholder. An editor keeps such files as empty texts. */
 type DataGenerator = ReturnType<typeof readGenerators>[number]
 
 /** Adds the ConfigMaps and Secrets of the generators to `resources`, or merges them into those of a base. */
