@@ -50,9 +50,9 @@ async function openEditor(texts: Texts) {
     problems: async () => (await problemsOf(URI)).map(({ code, range }) => `${range.start.line} ${code}`),
     type: (text: string, start: Position, uri = URI, end = start) =>
       client.change(++version, [{ range: { start, end }, text }], uri),
-    async pause() {
+    async pause(milliseconds = 5_000) {
       await waitForMessages(client)
-      vi.advanceTimersByTime(1_000)
+      vi.advanceTimersByTime(milliseconds)
       await waitForMessages(client)
     },
   }
@@ -64,13 +64,14 @@ const explain = (client: TestClient) =>
 const waitForMessages = (client: TestClient) =>
   client.connection.sendRequest('textDocument/foldingRange', { textDocument: { uri: URI } })
 
-test('A problem that needs other files moves with its line while the user types, also through a syntax error', async () => {
+test('A problem that needs other files moves with its line while the user types, also if a key still lacks its colon after a moment', async () => {
   const editor = await openEditor({ [URI]: POLICY, [OTHER]: POD })
   const [problem = '', ...others] = await editor.problems()
   assert.deepEqual([problem.slice(0, 9), others], ['8 netpol/', []])
   editor.type('\n  ', { line: 3, character: 12 })
   for (const [i, key] of [...'uid: a'].entries()) {
     editor.type(key, { line: 4, character: 2 + i })
+    if (i < 3) await editor.pause(400)
     assert.deepEqual(await editor.problems(), [problem.replace('8', '9')])
   }
 })
@@ -91,25 +92,30 @@ test('Other files follow an edit at the pause, and the client is told', async ()
   editor.type('frontned', { line: 2, character }, OTHER, { line: 2, character: character + 8 })
   assert.deepEqual([await editor.problems(), editor.client.asked], [before, []])
   await editor.pause()
-  assert.deepEqual([await editor.problems(), editor.client.asked], [[], ['workspace/diagnostic/refresh']])
+  assert.deepEqual(
+    [await editor.problems(), editor.client.asked],
+    [[], ['diagnostic', 'codeLens', 'inlayHint'].map(name => `workspace/${name}/refresh`)],
+  )
 })
 
-test('Lenses and answers wait for the pause, and are then for the latest text', async () => {
+test('Lenses, hints and answers wait for the pause, and are then for the latest text', async () => {
   const editor = await openEditor({ [URI]: POLICY, [OTHER]: POD })
   editor.type('\n', { line: 0, character: 0 })
   const lenses = editor.client.connection.sendRequest<CodeLens[]>('textDocument/codeLens', {
     textDocument: { uri: URI },
   })
+  const range = { start: { line: 0, character: 0 }, end: { line: 20, character: 0 } }
+  const hints = editor.client.connection.sendRequest('textDocument/inlayHint', { textDocument: { uri: URI }, range })
   const answer = explain(editor.client)
   editor.type('\n', { line: 0, character: 0 })
   const lateResponse = editor
     .problems()
     .then(editor.problems)
     .then(() => 'waiting')
-  assert.equal(await Promise.race([lenses, answer, lateResponse]), 'waiting')
+  assert.equal(await Promise.race([lenses, hints, answer, lateResponse]), 'waiting')
   await editor.pause()
   assert.equal((await lenses)[0]?.range.start.line, 2)
-  assert.ok(await answer)
+  assert.ok((await answer) && (await hints))
 })
 
 const KEYS = ['a', '1', ' ', ':', '-', '#', '\n', '']

@@ -125,7 +125,7 @@ function* endlessTask(): Task<never> {
 
 test("Canceling the progress stops the request's task", async () => {
   let hasStopped = false
-  const answer = createProgressReporter(impatientWindow()).showRequest(
+  const answer = createProgressReporter(impatientWindow(), () => false).showRequest(
     'whichrule/reach',
     CancellationToken.None,
     async token => {
@@ -141,7 +141,7 @@ test("Canceling the progress stops the request's task", async () => {
 
 test('Overlapping builds are shown once, until the last one ends', async () => {
   const window = impatientWindow()
-  const progress = createProgressReporter(window)
+  const progress = createProgressReporter(window, () => false)
   const buildFor = (delays: number) =>
     progress.showSharedWork('Building', new Promise(resolve => setTimeout(resolve, delays * PROGRESS_DELAY_MS)))
   const builds = Promise.all([buildFor(2), buildFor(4)])
@@ -150,6 +150,17 @@ test('Overlapping builds are shown once, until the last one ends', async () => {
   await vi.runAllTimersAsync()
   await builds
   assert.deepEqual(window.events, ['begin', 'end'])
+})
+
+test('Work that waits for a pause in typing is only shown after it', async () => {
+  const window = impatientWindow()
+  let isTyping = true
+  void createProgressReporter(window, () => isTyping).showSharedWork('Building', new Promise(() => {}))
+  await vi.advanceTimersByTimeAsync(3 * PROGRESS_DELAY_MS)
+  assert.deepEqual(window.events, [])
+  isTyping = false
+  await vi.advanceTimersByTimeAsync(PROGRESS_DELAY_MS)
+  assert.deepEqual(window.events, ['begin'])
 })
 
 test('Hover, completion and the outline are answered while files are read', async () => {

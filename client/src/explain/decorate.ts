@@ -4,9 +4,11 @@ import {
   MarkdownString,
   OverviewRulerLane,
   Range,
+  type TextDocument,
   type TextEditor,
   ThemeColor,
   window,
+  workspace,
 } from 'vscode'
 import { visibleExplanations } from './explained.ts'
 import { buildMarksByUri, type LineRange, type Marks, type Note, TONES } from './marks.ts'
@@ -24,8 +26,11 @@ const NOTHING: Marks = { matching: [], denying: [], faded: [], notes: [] }
 export function registerExplainDecorations(context: ExtensionContext, session: ExplainSession): void {
   const types = decorationTypes()
   let marks = new Map<string, Marks>()
+  /** The lines of the marks are outdated in these. VS Code moves what is drawn with the text, until the next answer. */
+  const editedDocuments = new Set<TextDocument>()
 
   const draw = (editor: TextEditor) => {
+    if (editedDocuments.has(editor.document)) return
     const { matching, denying, faded, notes } = marks.get(editor.document.uri.toString()) ?? NOTHING
     const inView = notes.filter(note => note.line < editor.document.lineCount && isInView(editor, note))
     editor.setDecorations(types.matching, matching.map(rangeOf))
@@ -41,7 +46,11 @@ export function registerExplainDecorations(context: ExtensionContext, session: E
     ...Object.values(types),
     session.onDidChange(explained => {
       marks = explained ? buildMarksByUri(visibleExplanations(explained)) : new Map()
+      editedDocuments.clear()
       for (const editor of window.visibleTextEditors) draw(editor)
+    }),
+    workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      if (contentChanges.length > 0 && marks.has(document.uri.toString())) editedDocuments.add(document)
     }),
     window.onDidChangeVisibleTextEditors(editors => {
       if (marks.size > 0) for (const editor of editors) draw(editor)

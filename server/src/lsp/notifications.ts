@@ -56,7 +56,8 @@ function createUpdates(connection: Connection, session: Session): Updates {
     for (const { uri } of session.documents.all()) publisher?.changed(uri)
     checkGoFiles()
     session.workspaceProblems.update()
-    refreshDiagnosticsAndHints(connection, session)
+    refreshDiagnostics(connection, session)
+    refreshHints(connection, session)
     if (session.hasCommands) ignoreRejection(connection.sendNotification(AnswersChangedNotification, {}))
   }
   return { publisher, checkGoFiles, refreshAll }
@@ -69,21 +70,7 @@ function createUpdates(connection: Connection, session: Session): Updates {
 function handleOpenFileChanges(connection: Connection, session: Session, updates: Updates): void {
   const { documents, scopes, reports, workspace, workspaceProblems } = session
   const { publisher, checkGoFiles } = updates
-  const editedUris = new Set<string>()
-  function updateAfterEdits(): void {
-    const uris = [...editedUris]
-    editedUris.clear()
-    checkGoFiles()
-    // While a line is unfinished, the workspace's problems are not updated. `documents.onFinished` does that later.
-    if (uris.some(uri => documents.get(uri)?.writingLine === undefined)) workspaceProblems.update()
-    // An edit can change what the chart's other files render, and editors do not ask for their lenses again.
-    if (uris.some(uri => isOtherFileOfChartOpen(session, uri))) refreshDiagnosticsAndHints(connection, session)
-  }
-  documents.typing.onPause(() => {
-    for (const uri of editedUris) publisher?.changed(uri)
-    refreshDiagnostics(connection, session)
-    updateAfterEdits()
-  })
+  const handleEdit = createEditHandler(connection, session, updates)
   connection.onNotification(DidOpenTextDocumentNotification.type, params => {
     const { uri, version, text } = readTextDocument(params)
     if (typeof uri !== 'string' || typeof text !== 'string' || isGoFile(uri)) return
@@ -96,10 +83,7 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
     const { uri, version } = readTextDocument(params)
     const changes: unknown = isObject(params) ? params.contentChanges : undefined
     if (typeof uri !== 'string' || !Array.isArray(changes)) return
-    if (!documents.change(uri, readVersion(version), changes)) return
-    publisher?.changed(uri)
-    editedUris.add(uri)
-    if (!documents.typing.isActive()) updateAfterEdits()
+    if (documents.change(uri, readVersion(version), changes)) handleEdit(uri)
   })
   connection.onNotification(DidSaveTextDocumentNotification.type, params => {
     const { uri } = readTextDocument(params)
@@ -121,10 +105,32 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
   })
 }
 
-function isOtherFileOfChartOpen({ workspace, documents }: Session, uri: string): boolean {
-  const { chartFileOf } = workspace.charts()
-  const chart = chartFileOf(uri)
-  return chart !== undefined && documents.all().some(open => open.uri !== uri && chartFileOf(open.uri) === chart)
+/** Returns what follows an edit: the edited file's problems at once, and everything else when no one is typing. */
+function createEditHandler(connection: Connection, session: Session, updates: Updates): (uri: string) => void {
+  const { documents, workspaceProblems } = session
+  const editedUris = new Set<string>()
+
+  function updateOtherFiles(): void {
+    updates.checkGoFiles()
+    // While a line is unfinished, the workspace's problems are not updated. `documents.onFinished` does that later.
+    if ([...editedUris].some(uri => documents.get(uri)?.writingLine === undefined)) workspaceProblems.update()
+    editedUris.clear()
+    // Editors only ask again for the lenses of the edited file.
+    if (documents.all().length > 1) refreshHints(connection, session)
+  }
+
+  documents.typing.onPause(() => {
+    for (const uri of editedUris) updates.publisher?.changed(uri)
+    refreshDiagnostics(connection, session)
+    updateOtherFiles()
+  })
+  return uri => {
+    updates.publisher?.changed(uri)
+    editedUris.add(uri)
+    if (documents.typing.isActive()) return
+    if (documents.all().length > 1) refreshDiagnostics(connection, session)
+    updateOtherFiles()
+  }
 }
 
 /** Registers the handlers for changes of the baseline, the settings, the saved files and the workspace folders. */
@@ -237,11 +243,6 @@ const sendRegistration = (connection: Connection, registration: Registration): v
 
 function refreshDiagnostics(connection: Connection, { client: { pullsDiagnostics, refreshes } }: Session): void {
   if (pullsDiagnostics && refreshes.diagnostics) ignoreRejection(connection.sendRequest(DiagnosticRefreshRequest.type))
-}
-
-function refreshDiagnosticsAndHints(connection: Connection, session: Session): void {
-  refreshDiagnostics(connection, session)
-  refreshHints(connection, session)
 }
 
 /** Asks the client to request its lenses and inlay hints again. Lenses and inlay hints can depend on other files. */

@@ -36,6 +36,9 @@ export interface Progress {
 
 type Answer<T> = (token: CancellationToken) => T | Promise<T>
 
+/** Returns the function that ends the progress. */
+type ShowProgress = (title: string, cancel?: () => void) => () => void
+
 type ProgressWindow = Pick<Connection['window'], 'createWorkDoneProgress' | 'attachWorkDoneProgress'>
 
 const REQUEST_TITLES: ReadonlyMap<string, string> = new Map([
@@ -51,11 +54,12 @@ const REQUEST_TITLES: ReadonlyMap<string, string> = new Map([
  * Creates the progress display of a connection. Requests and shared work only appear after a delay, so quick ones show
  * nothing.
  */
-export function createProgressReporter(window: ProgressWindow): Progress {
+export function createProgressReporter(window: ProgressWindow, isTyping: () => boolean): Progress {
+  const show: ShowProgress = (title, cancel) => showAfterDelay(window, isTyping, title, cancel)
   const sharedWorkByTitle = new Map<string, { count: number; end(): void }>()
   return {
     async showSharedWork(title, work) {
-      const shared = sharedWorkByTitle.get(title) ?? { count: 0, end: showAfterDelay(window, title) }
+      const shared = sharedWorkByTitle.get(title) ?? { count: 0, end: show(title) }
       sharedWorkByTitle.set(title, shared)
       shared.count++
       try {
@@ -70,7 +74,7 @@ export function createProgressReporter(window: ProgressWindow): Progress {
     },
     showRequest(method, token, answer) {
       const title = REQUEST_TITLES.get(method)
-      return title === undefined ? answer(token) : answerWithProgress(window, title, token, answer)
+      return title === undefined ? answer(token) : answerWithProgress(show, title, token, answer)
     },
     attach: token => window.attachWorkDoneProgress(token),
   }
@@ -81,7 +85,7 @@ export function createProgressReporter(window: ProgressWindow): Progress {
  * once, also while it waits for shared work.
  */
 async function answerWithProgress<T>(
-  window: ProgressWindow,
+  show: ShowProgress,
   title: string,
   requestToken: CancellationToken,
   answer: Answer<T>,
@@ -90,7 +94,7 @@ async function answerWithProgress<T>(
   const subscription = requestToken.onCancellationRequested(() => work.cancel())
   let endProgress = () => {}
   const canceledByUser = new Promise<never>((_, reject) => {
-    endProgress = showAfterDelay(window, title, () => {
+    endProgress = show(title, () => {
       work.cancel()
       reject(new ResponseError(LSPErrorCodes.RequestCancelled, 'The request was canceled.'))
     })
@@ -104,10 +108,15 @@ async function answerWithProgress<T>(
 }
 
 /**
- * Shows a progress after a delay, unless it has ended by then. Returns the function that ends the progress. With
+ * Shows a progress after a delay, unless it has ended by then. Work that waits for a pause in typing shows none. With
  * `cancel`, the client offers to cancel it.
  */
-function showAfterDelay(window: ProgressWindow, title: string, cancel?: () => void): () => void {
+function showAfterDelay(
+  window: ProgressWindow,
+  isTyping: () => boolean,
+  title: string,
+  cancel?: () => void,
+): () => void {
   let reporter: Promise<WorkDoneProgressServerReporter> | undefined
   const begin = async () => {
     const created = await window.createWorkDoneProgress()
@@ -115,10 +124,15 @@ function showAfterDelay(window: ProgressWindow, title: string, cancel?: () => vo
     created.begin('Whichrule', undefined, title, cancel !== undefined)
     return created
   }
-  const timer = setTimeout(() => {
+  function beginUnlessTyping(): void {
+    if (isTyping()) {
+      timer = setTimeout(beginUnlessTyping, PROGRESS_DELAY_MS)
+      return
+    }
     reporter = begin()
     reporter.catch(ignoreFailure)
-  }, PROGRESS_DELAY_MS)
+  }
+  let timer = setTimeout(beginUnlessTyping, PROGRESS_DELAY_MS)
   return () => {
     clearTimeout(timer)
     reporter?.then(created => created.done()).catch(ignoreFailure)

@@ -2,6 +2,7 @@ import {
   type CancellationToken,
   type Connection,
   ErrorCodes,
+  InlayHintRequest,
   LSPErrorCodes,
   type ProtocolRequestType,
   type RequestType,
@@ -74,7 +75,7 @@ export function createRequestRouter(connection: Connection, session: Session, li
         throwIfCancelled(token)
         return session.progress.showRequest(type.method, token, workToken => handler(params, workToken))
       }
-      return needs === 'current files' && !hasPosition(params) ? runAfterPause(typing, run) : run()
+      return needs === 'current files' && !hasPosition(type.method, params) ? runAfterPause(typing, run) : run()
     })
   }
   return {
@@ -101,9 +102,12 @@ export function createRequestRouter(connection: Connection, session: Session, li
   }
 }
 
-/** A position only has a meaning in the text that the request was sent for. The data of an item can contain one. */
-const hasPosition = (params: unknown): boolean =>
-  isObject(params) && ['position', 'range', 'data'].some(key => key in params)
+/**
+ * A position only has a meaning in the text that the request was sent for. The data of an item can contain one. The range of
+ * inlay hints is only the part that is in view.
+ */
+const hasPosition = (method: string, params: unknown): boolean =>
+  method !== InlayHintRequest.method && isObject(params) && ['position', 'range', 'data'].some(key => key in params)
 
 /**
  * Answers for the text at the next pause in typing, and starts again after an edit. A failure would make the client clear

@@ -81,7 +81,7 @@ export function createServerSession(connection: Connection, host: Environment, p
   const documents = createOpenDocuments(converter)
   const areFilesFromClient = isObject(initial) && initial.files === true
   const files = areFilesFromClient ? createClientFileSource(connection) : host.files
-  const progress = createProgressReporter(connection.window)
+  const progress = createProgressReporter(connection.window, documents.typing.isActive)
   const list = files && createLimitedFileLister(files, connection, areFilesFromClient)
   const downloadCache = watchDownloadCache(host.downloads)
   const workspace = watchWorkspace({ host, list, documents, progress, downloadCache })

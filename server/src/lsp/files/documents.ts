@@ -1,5 +1,5 @@
 import type { YamlStream } from '../../yaml/document.ts'
-import type { Converter } from '../convert.ts'
+import { type Converter, documentAtLine } from '../convert.ts'
 import { createEditableText, type TextChange } from '../edited-text.ts'
 import { isObject, readRangeValue } from '../params.ts'
 import { createTyping, type Typing } from './typing.ts'
@@ -88,7 +88,7 @@ export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDo
       document.version = version
       document.revision = ++lastRevision
       document.lines = findTypingLines(changes, document)
-      if (document.lines) typing.pressKey()
+      if (document.lines) typing.pressKey(() => isTypingInSyntaxError(document))
       else typing.stop()
       return true
     },
@@ -133,6 +133,11 @@ function findTypingLines(
     (start.character < end.character || start.line === suggestedAt)
   const addedLines = change.text.split('\n').length - 1
   return isAcceptedSuggestion ? { line: start.line, from: previous.from, to: previous.to + addedLines } : undefined
+}
+
+function isTypingInSyntaxError({ writingLine, stream }: OpenDocument): boolean {
+  const edited = writingLine === undefined ? undefined : documentAtLine(stream(), writingLine)
+  return edited !== undefined && edited.document.problems.length > 0
 }
 
 const isTypingLine = (line: number, { from, to }: TypingLines): boolean => from <= line && line <= to

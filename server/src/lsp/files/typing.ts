@@ -4,8 +4,8 @@
  */
 export interface Typing {
   isActive(): boolean
-  /** Starts typing, or puts off its pause. */
-  pressKey(): void
+  /** Starts typing, or puts off its pause. `hasSyntaxError` is about the edited document, and is only called later. */
+  pressKey(hasSyntaxError: () => boolean): void
   /** Pauses at once, because the user has done something else, such as saving or pasting. */
   stop(): void
   /** Resolves at once if no one is typing. */
@@ -15,6 +15,9 @@ export interface Typing {
 
 /** Most people type the next key of a word sooner than this. */
 const PAUSE_MS = 300
+
+/** A key without its colon is a syntax error. All answers about the document would change, and soon change back. */
+const FURTHER_PAUSE_WITH_ERROR_MS = 2_000
 
 export function createTyping(): Typing {
   const listeners: (() => void)[] = []
@@ -30,9 +33,12 @@ export function createTyping(): Typing {
 
   return {
     isActive: () => timer !== undefined,
-    pressKey() {
+    pressKey(hasSyntaxError) {
       clearTimeout(timer)
-      timer = setTimeout(stop, PAUSE_MS)
+      timer = setTimeout(() => {
+        if (hasSyntaxError()) timer = setTimeout(stop, FURTHER_PAUSE_WITH_ERROR_MS)
+        else stop()
+      }, PAUSE_MS)
     },
     stop,
     async whenPaused() {
