@@ -36,6 +36,8 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
   /** The verdict at the first edit after the question. */
   let beforeEdits: { word: string | undefined } | undefined
 
+  let editCount = 0
+
   const show = (next: Explained | undefined) => {
     current = next
     changed.fire(next)
@@ -43,11 +45,13 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
   const refresh = serializeRuns(async () => {
     const asked = question
     if (!asked) return
+    const editCountBefore = editCount
     const next = (await isLoaded(asked.uri))
       ? toExplainedState(asked, await requestExplanation(server, asked), current)
       : { ...asked, result: { problem: l10n.t('{0} no longer exists.', fileNameOfUri(asked.uri)) } }
     const isAllowedByEdit = beforeEdits?.word === 'Denied' && decidingWord(next) === 'Allowed'
-    if (asked === question) show({ ...next, isAllowedByEdit })
+    // After a further edit, its lines are outdated, and the next answer is already asked for.
+    if (asked === question && editCount === editCountBefore) show({ ...next, isAllowedByEdit })
   })
   const isAbout = (uri: { toString(): string }): boolean => question?.uri === uri.toString()
 
@@ -62,6 +66,7 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     }),
     workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
       if (!question || !isSentToServer(document)) return
+      if (contentChanges.length > 0) editCount++
       if (current && contentChanges.length > 0) beforeEdits ??= { word: decidingWord(current) }
       refresh()
     }),
