@@ -129,7 +129,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     height: 556,
     async take(code, addFrame) {
       await explain(code, FORBIDDEN_FOR_OPERATOR)
-      await code.clickRule('Marker')
+      await code.answerPage.getByRole('link', { name: /^backup\.go:/ }).click()
       await moveMouseAway(code)
       await addFrame()
     },

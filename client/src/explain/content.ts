@@ -124,13 +124,19 @@ function chooseQualifier({ kind, word, outcome }: Explanation): string {
   return word === 'Allowed' && outcome.byPolicies.length === 0 ? 'by default' : ''
 }
 
-/** The reason, and a sentence for each end that denies a connection, with their lines. */
+const GENERATED = 'This rule is generated from a marker.'
+
+/** It leads from a rule of a generated role to its marker in a Go file. */
+const isMarkerNote = ({ role, uri }: TraceStep): boolean => role === 'note' && isGoFile(uri)
+
+/** The reason, a sentence for each end that denies a connection, and the markers of a generated rule, with their lines. */
 export function listCauses(explanation: Explanation): Cause[] {
   const [reason, ...remarks] = listSentences(explanation)
   const denyingEnds = remarks.filter(({ step }) => step)
   const [decidingStep] = denyingEnds.length === 0 ? findDecidingSteps(explanation) : []
   const fileNames = shortestUniqueFileNames(urisIn(explanation.trace))
-  return [{ step: decidingStep, ...reason }, ...denyingEnds].map(({ text, step }) => {
+  const markers = (decidingStep?.steps ?? []).filter(isMarkerNote).map(step => ({ text: GENERATED, step }))
+  return [{ step: decidingStep, ...reason }, ...denyingEnds, ...markers].map(({ text, step }) => {
     if (!step) return { sentence: text }
     const { uri, range } = step
     return { sentence: text, place: { uri, range, name: formatFileLine(fileNames.get(uri) ?? uri, range) } }
@@ -167,8 +173,7 @@ function toTreeRow(row: OutlineRow, around: Around): TreeRow {
   }
   const { role, label, reason, uri, range } = row.step
   const isNamed = uri !== around.uri && role !== 'group' && role !== 'note'
-  // A note in a Go file leads from a rule of a generated role to its marker.
-  const hasPlace = role !== 'note' || isGoFile(uri)
+  const hasPlace = role !== 'note' || isMarkerNote(row.step)
   const inner: Around = { ...around, ...(isNamed && { uri }) }
   return {
     label,
