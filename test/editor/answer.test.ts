@@ -24,6 +24,8 @@ async function ask(code: VsCode, request: string): Promise<void> {
 test('an answer starts at the rule that decides, and a folded row has the others', async () => {
   const size = { width: 800, height: 800, scale: 1 }
   await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml', size }, async code => {
+    // The panel would otherwise start a terminal, which can come to the front after the answer.
+    await code.run('Problems: Focus on Problems View')
     await code.run('View: Move Panel Right')
     await ask(code, 'delete pods -n shop --as shop/web')
     const reason = 'Rule 4 of Role shop/web lacks "delete" in its verbs.'

@@ -104,6 +104,9 @@ const LONG_REQUESTS = [
   ['whichrule/explain', () => ({ ...FILE, request: 'shop/pod-1 -> shop/pod-2 TCP 80' }), numbers(8000).map(policy)],
 ] as const
 
+/** They need the related files, and are about no position. */
+const START_AGAIN = ['whichrule/reach', 'textDocument/inlayHint', 'whichrule/explain']
+
 for (const [method, paramsFor, policies = numbers(2000).map(policy)] of LONG_REQUESTS) {
   const text = `${policies.join('---\n')}---\n${numbers(200)
     .map(i => pod(i))
@@ -113,6 +116,18 @@ for (const [method, paramsFor, policies = numbers(2000).map(policy)] of LONG_REQ
     const client = await opened(text)
     await letsHoverThrough(client, method, await paramsFor(client))
   })
+
+  if (START_AGAIN.includes(method)) {
+    test(`${method} starts again when the file changes, and answers for the new text`, async () => {
+      const client = await opened(text)
+      const params = await paramsFor(client)
+      const answer = client.connection.sendRequest(method, params)
+      await hover(client)
+      client.change(2, [{ text: SMALL.text }])
+      assert.deepEqual(await answer, await client.connection.sendRequest(method, params))
+    })
+    continue
+  }
 
   test(`${method} stops when the file changes`, async () => {
     const client = await opened(text)

@@ -131,6 +131,7 @@ details, .names td { min-width: 6.5em; }
   :is(.names, .levels) tr { display: flex; flex-wrap: wrap; }
   :is(.names, .levels) td:first-child { width: 100%; border: 0; padding-bottom: 0; }
   :is(.names, .levels) td + td { flex: 1 0 auto; width: auto; }
+  table.names td + td { flex-shrink: 1; }
   .levels td:last-child { text-align: right; padding-right: 0; }
 }
 @media (max-width: 320px) {
