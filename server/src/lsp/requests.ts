@@ -26,7 +26,8 @@ export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
 
 /**
  * How long a request waits for the related files. With `current files`, the default, it waits for a pause in typing,
- * and until their deployments are built. With `recent files`, it uses the previous build if a new one has to wait. With `own text`, it never waits.
+ * and until their deployments are built. With `recent files`, it uses the previous build if a new one has to wait.
+ * With `own text`, it never waits.
  */
 type RelatedFilesNeed = 'current files' | 'recent files' | 'own text'
 

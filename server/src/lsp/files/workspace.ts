@@ -23,8 +23,8 @@ export interface Workspace {
    */
   whenBuilt(uri: string, isStale: () => boolean): Promise<boolean>
   /**
-   * Builds the deployments if that is quick and no one is typing, for requests that must not wait. Otherwise it returns false, and the
-   * caller can use `lastBuilt`.
+   * Builds the deployments if that is quick and no one is typing, for requests that must not wait. Otherwise it returns
+   * false, and the caller can use `lastBuilt`.
    */
   tryBuild(uri: string): Promise<boolean>
   lastBuilt(uri: string): Snapshot | undefined
@@ -68,7 +68,10 @@ export interface WorkspaceSource {
   downloadCache: DownloadCache
 }
 
-/** After a file is opened or pasted into, a hover only waits for the build of a workspace with few files. That takes a few milliseconds, unless they are hostile. */
+/**
+ * After a file is opened or pasted into, a hover only waits for the build of a workspace with few files. That takes a
+ * few milliseconds, unless they are hostile.
+ */
 const QUICK_BUILD = { files: 100, ms: 1_000 }
 
 /** One pass that lists and reads the folders. A restart begins a new one, and the old one then stops. */
