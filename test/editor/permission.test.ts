@@ -28,8 +28,7 @@ async function seeWhoMay(code: VsCode): Promise<void> {
       'Used by 1 binding, for User ines and ServiceAccount edge/builder',
     ]),
   )
-  await code.input.openBy(() => code.clickLens('Explain match'))
-  await code.input.pick('Who has access to...')
+  await code.run('Whichrule: Show Who Has Access')
   await eventually(async () => {
     const offered = (await code.input.read()).rows.join('\n')
     assert.match(offered, /^create mwan3policies/)

@@ -7,10 +7,10 @@ const CASES: [file: ShopFile, title: string, change?: [from: string, to: string]
   ['network', 'Selects cart and orders'],
   ['network', 'Selects pods with tier=front', ['tier: back', 'tier: front']],
   ['network', 'Selects all pods in its namespace, such as cart and orders', ['matchLabels: {tier: back}', '']],
-  ['audit', 'Records 42 of 42 operations that matter'],
+  ['audit', 'Records 42 of 42 sensitive operations'],
   [
     'audit',
-    'Records 3 of 42 operations that matter, and 21 more in part',
+    'Records 3 of 42 sensitive operations, and 21 more in part',
     ['- level: Metadata', '- {level: Metadata, verbs: [create]}'],
   ],
   ['audit', 'Show coverage', ['Metadata', '{{ .Values.level }}']],

@@ -13,8 +13,9 @@ const FIRST_QUESTIONS: [file: ShopFile, line: number, question: object][] = [
   ['cart', 2, { page: 'reach', about: 'shop/Pod/cart' }],
   ['cart', 7, { request: 'mount shop/cart volume keys' }],
   ['account', 0, { page: 'permissions', about: BUILDER }],
-  ['role', 3, { page: 'holders' }],
-  ['audit', 3, { page: 'coverage' }],
+  // Nothing comes before the sample request of a policy or role.
+  ['role', 3, {}],
+  ['audit', 3, {}],
   ['guarded', 0, { start: `create ${WAN} -l sdewan-bucket-type=basic --as ` }],
 ]
 for (const [file, line, expected] of FIRST_QUESTIONS)

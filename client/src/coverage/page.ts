@@ -23,7 +23,7 @@ export function renderAuditLogPage(title: string, log: LogResult, nonce: string)
 }
 
 /**
- * What an audit policy records of the operations that matter, beginning with what it does not log. With the URI of the
+ * What an audit policy records of the sensitive operations, beginning with what it does not log. With the URI of the
  * policy, the page offers to read audit logs.
  */
 export function renderCoveragePage(title: string, coverage: CoverageResult, nonce: string, uri?: string): string {

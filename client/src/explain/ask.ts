@@ -63,17 +63,22 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
   picker.value = asking.start
   show({})
   evaluate()
-  asking.examples.then(examples => show({ examples }))
+  const examplesShown = asking.examples.then(examples => show({ examples }))
   // A browser would ask for permission to read the clipboard.
   if (env.uiKind === UIKind.Desktop)
     clipboardRequest(asking).then(clipboard => clipboard !== undefined && show({ clipboard }))
-  return chosen(picker, asking, () => {
+  return chosen(picker, asking, examplesShown, () => {
     show({ typed: picker.value, said: undefined, completions: [] })
     evaluate()
   })
 }
 
-function chosen(picker: QuickPick<RequestItem>, asking: RequestInput, typed: () => void): Promise<string | undefined> {
+function chosen(
+  picker: QuickPick<RequestItem>,
+  asking: RequestInput,
+  examplesShown: Promise<void>,
+  typed: () => void,
+): Promise<string | undefined> {
   return new Promise(resolve => {
     // VS Code also reports an inserted text as a change, but it is not a keystroke.
     let inserted: string | undefined
@@ -91,7 +96,7 @@ function chosen(picker: QuickPick<RequestItem>, asking: RequestInput, typed: () 
     })
     picker.onDidTriggerItemButton(({ item }) => put(item.choice?.request ?? ''))
     picker.onDidAccept(async () => {
-      const choice = Date.now() - typedAt < QUICK ? TYPED : (picker.selectedItems[0]?.choice ?? TYPED)
+      const choice = Date.now() - typedAt < QUICK ? TYPED : await findAcceptedChoice(picker, examplesShown)
       if (choice.kind === 'typed' && picker.value.trim() === '') return
       const start = startOf(choice)
       if (start !== undefined) return put(start)
@@ -111,6 +116,21 @@ function chosen(picker: QuickPick<RequestItem>, asking: RequestInput, typed: () 
     picker.show()
   })
 }
+
+/** Returns the row that Enter accepts. In an empty box, it waits for the sample request, unless the user picked another row. */
+async function findAcceptedChoice(
+  picker: QuickPick<RequestItem>,
+  examplesShown: Promise<void>,
+): Promise<RequestChoice> {
+  const selected = picker.selectedItems[0]?.choice
+  const isDefault = !selected || isSameChoice(selected, picker.items[0]?.choice)
+  if (picker.value.trim() !== '' || !isDefault) return selected ?? TYPED
+  await examplesShown
+  return picker.items[0]?.choice ?? TYPED
+}
+
+const isSameChoice = (a: RequestChoice | undefined, b: RequestChoice | undefined): boolean =>
+  a?.kind === b?.kind && a?.label === b?.label
 
 /** The text for the box, if the user has to finish the request of this row. */
 function startOf({ kind, request = '', question }: RequestChoice): string | undefined {
@@ -135,17 +155,20 @@ async function clipboardRequest(asking: RequestInput): Promise<string | undefine
   return hasAnswer(await asking.explain(text)) ? text : undefined
 }
 
-/** Keeps the active row if the user has moved on from the first one. */
+/**
+ * Replaces the rows. If the box has text, the first row becomes active, so that Enter never takes a suggestion that the user did
+ * not pick. In an empty box, a row that the user has moved to stays active.
+ */
 function showChoices(picker: QuickPick<RequestItem>, groups: readonly ChoiceGroup[]): void {
   const items = groups.flatMap(({ heading, choices }): RequestItem[] => [
     ...(heading === '' ? [] : [{ label: heading, kind: QuickPickItemKind.Separator }]),
     ...choices.map(itemOf),
   ])
   const active = picker.activeItems[0]?.choice
-  const isFirst = active === picker.items[0]?.choice
-  const same = items.find(({ choice }) => choice?.kind === active?.kind && choice?.label === active?.label)
+  const keepsActiveRow = picker.value.trim() === '' && active && !isSameChoice(active, picker.items[0]?.choice)
+  const kept = keepsActiveRow ? items.find(({ choice }) => isSameChoice(choice, active)) : undefined
   picker.items = items
-  if (active && same && !isFirst) picker.activeItems = [same]
+  picker.activeItems = kept ? [kept] : items.slice(0, 1)
 }
 
 const itemOf = (choice: RequestChoice): RequestItem => ({

@@ -39,10 +39,8 @@ export async function findExplainTargetAtCursor(
 
 /** Each gets the file's URI, what the page is about, and the index of the document. */
 const PAGES: Readonly<Record<Page, string>> = {
-  coverage: 'whichrule.showCoverage',
   reach: 'whichrule.showReach',
   permissions: 'whichrule.showPermissions',
-  holders: 'whichrule.showHolders',
 }
 
 /** Asks for a request, with an initial text in the box, and shows its answer. */
@@ -75,7 +73,7 @@ export function createRequestPrompt(
     })
     if (request === undefined) return
     await context.workspaceState.update(history, addRequestToHistory(recentIn(history), request))
-    if (WHO_CAN.test(request)) await commands.executeCommand(PAGES.holders, uri, request)
+    if (WHO_CAN.test(request)) await commands.executeCommand('whichrule.showHolders', uri, request)
     else await show({ ...about, request })
   }
 }

@@ -46,7 +46,8 @@ export interface ChoiceGroup {
 }
 
 /**
- * Choices in display order, grouped under headings. The first one, which Enter accepts, has no heading.
+ * Lists the rows in display order, grouped under headings. Enter accepts the first row, which has no heading. That row is the
+ * typed text, or in an empty box a sample request for the object under the cursor.
  */
 export function listRequestChoices(offer: RequestSuggestion): ChoiceGroup[] {
   const text = offer.typed.trim()
@@ -72,7 +73,8 @@ function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
     text === ''
       ? questions.length === 0
       : completions.length === 0 && offer.said !== undefined && !hasAnswer(offer.said)
-  const shownExamples = examples.filter(example => (needsHelp || contains(example)) && !recent.includes(example))
+  const shownExamples = examples.filter(example => needsHelp || contains(example))
+  const shownRecent = recent.filter(request => contains(request) && !shownExamples.includes(request))
   // The forms have invented names, so they are only for files that give no example.
   const needsForms = needsHelp && offer.examples?.length === 0
   return [
@@ -81,9 +83,10 @@ function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
       choices: text === '' ? questions.map(question => ({ kind: 'question', label: question.title, question })) : [],
     },
     { heading: 'suggestions', choices: completions.map(line => asked('completion', line)) },
-    { heading: 'recent', choices: recent.filter(contains).map(request => asked('recent', request)) },
+    { heading: 'example', choices: shownExamples.slice(0, 1).map(request => asked('example', request)) },
     { heading: 'clipboard', choices: clipboard === undefined ? [] : [asked('clipboard', clipboard)] },
-    { heading: 'examples', choices: shownExamples.map(request => asked('example', request)) },
+    { heading: 'recent', choices: shownRecent.map(request => asked('recent', request)) },
+    { heading: 'more examples', choices: shownExamples.slice(1).map(request => asked('example', request)) },
     { heading: 'forms', choices: needsForms ? offer.forms.map(form => ({ kind: 'form', ...form })) : [] },
   ]
 }

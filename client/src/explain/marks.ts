@@ -50,7 +50,10 @@ function findMarkedSteps(explanation: Explanation): TraceStep[] {
     ({ importance, step }) => importance !== 'other' || isNear(step),
   )
   const important = new Set(rows.flatMap(({ step }) => [step, ...(step.steps ?? []).filter(({ repeats }) => repeats)]))
-  return steps.filter(step => important.has(step))
+  // A NetworkPolicy's step is at its podSelector, where "allows it" would only repeat the mark of the matching rule.
+  const repeatsRule = ({ role, result }: TraceStep) =>
+    explanation.kind === 'network-policy' && role === 'policy' && result === 'match'
+  return steps.filter(step => important.has(step) && !repeatsRule(step))
 }
 
 type TonedStep = TraceStep & { brief: string; tone: Tone }

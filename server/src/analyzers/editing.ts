@@ -84,7 +84,7 @@ export interface Outline {
 export type Question = { title: string } & ({ page: Page; about?: string } | { request: string } | { start: string })
 
 /** `about` is a workload for "reach", and a user for "permissions". */
-export type Page = 'coverage' | 'reach' | 'permissions' | 'holders'
+export type Page = 'reach' | 'permissions'
 
 export type RequestPart = 'User' | 'Group' | 'Namespace'
 

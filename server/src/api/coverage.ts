@@ -7,7 +7,7 @@ export interface CoverageOptions {
   operations?: Readonly<Record<string, readonly string[]>> | undefined
 }
 
-/** What an audit policy records of the operations that matter for security. */
+/** What an audit policy records of the sensitive operations. */
 export interface Coverage {
   /** One entry for each request of each operation. */
   operations: RecordedRequest[]

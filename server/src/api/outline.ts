@@ -53,7 +53,10 @@ function outlineSteps(
   const others = steps.filter(step => !deciding.includes(step))
   const nearMisses = showsNearMisses ? findNearMisses(others, deciding) : []
   const notes = others.filter(step => step.role === 'note' && !nearMisses.includes(step))
-  const rest = others.filter(step => step.role !== 'note' && !nearMisses.includes(step))
+  const remaining = others.filter(step => step.role !== 'note' && !nearMisses.includes(step))
+  // A group such as "3 other policies" has its own count, so folding it would count it as one.
+  const groups = remaining.filter(({ role, result }) => role === 'group' && result === 'not-reached')
+  const rest = remaining.filter(step => !groups.includes(step))
   const shown = [
     ...deciding.map(step => openStep(step, 'decides', showsNearMisses)),
     ...nearMisses.map(step => openStep(step, 'near miss', showsNearMisses)),
@@ -61,9 +64,9 @@ function outlineSteps(
   ]
   // A single step takes no more room than a folded row, but a mismatch looks like a problem where there is nothing to repair.
   const isFolded = rest.length > 1 || (!showsNearMisses && rest[0]?.result === 'no-match')
-  if (!isFolded) return [...shown, ...rest.map(closeStep)]
+  if (!isFolded) return [...shown, ...[...rest, ...groups].map(closeStep)]
   const followsRule = shown.some(({ step }) => step.role === 'rule')
-  return [...shown, foldSteps(rest, followsRule)]
+  return [...shown, foldSteps(rest, followsRule), ...groups.map(closeStep)]
 }
 
 /**

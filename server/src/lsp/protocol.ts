@@ -198,7 +198,7 @@ export const ReachRequest = new RequestType<ReachParams, ReachResult | null, voi
 
 /** What the first audit policy of a file records, as rows of a page. */
 export interface CoverageResult {
-  /** "Records 38 of 42 operations that matter" */
+  /** "Records 38 of 42 sensitive operations" */
   summary?: string | undefined
   /** What is uncertain, because the policy is a template. */
   note?: string

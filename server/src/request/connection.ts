@@ -10,6 +10,11 @@ const PROTOCOLS: Readonly<Record<string, Connection['protocol']>> = { TCP: 'TCP'
 const LOCALHOST = 'localhost'
 const ARROWS: ReadonlySet<string> = new Set(['->', '→'])
 
+/** The pod name in "shop/*": any pod of the namespace, whatever its labels are. */
+export const ANY_POD = '*'
+
+export const isAnyPod = (end: End): boolean => 'podName' in end && end.podName === ANY_POD
+
 export const isConnectionLine = (words: readonly Word[]): boolean =>
   words.some(({ text, quoted }) => !quoted && ARROWS.has(text))
 
@@ -103,7 +108,7 @@ export function parseConnectionEnd(word: Word): End | Rejected {
     )
   }
   if (second !== undefined) return { namespace, workload: { kind: kindOf(first), name: second } }
-  return isDns1123Subdomain(first)
+  return isDns1123Subdomain(first) || first === ANY_POD
     ? { namespace, podName: first }
     : requestProblem(offset, `"${first}" is not a valid pod name.`)
 }

@@ -21,6 +21,8 @@ export interface Deployment extends Build {
   isSwitchedOff?: boolean
   /** It is an entry point that applies itself, and so has all applications of its cluster. */
   isCluster?: boolean
+  /** For an entry point, the tools that apply it: "Flux", "Argo CD". */
+  tools?: readonly string[]
   /** Its optional parts that count as applied, because they contain the open file. */
   openParts?: readonly string[]
 }

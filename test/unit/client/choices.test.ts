@@ -27,11 +27,11 @@ const answersTo = (request: string) => ({
   ],
 })
 
-test('an empty box has recent requests and examples, which make the forms unnecessary', () =>
+test('in an empty box, Enter takes the sample request, also if there are recent requests', () =>
   assert.deepEqual(rows({ recent: ['GET /livez', 'GET /version'], examples: ['GET /healthz'] }).slice(0, 4), [
-    ': GET /livez',
+    ': GET /healthz',
+    'recent: GET /livez',
     'recent: GET /version',
-    'examples: GET /healthz',
   ]))
 
 test('the first row, which Enter accepts, has no heading', () => {
@@ -128,7 +128,7 @@ test('the forms with their invented names only appear once it is known that the 
   const said = { problem: { message: 'Not a verb.', offset: 0 } }
   assert.deepEqual(rows({ typed: 'xy', said, examples: ['get pods -n kiln'] }), [
     ': Not a verb.',
-    'examples: get pods -n kiln',
+    'example: get pods -n kiln',
   ])
   assert.deepEqual(rows({ examples: undefined }), [])
 })
@@ -141,7 +141,7 @@ test('typing filters earlier requests and examples, and nothing is offered twice
       recent: ['GET /healthz', 'GET /livez'],
       examples: ['GET /healthz', 'get pods'],
     }),
-    [': heal', 'recent: GET /healthz'],
+    [': heal', 'example: GET /healthz'],
   ))
 
 test('a request in the clipboard is offered literally, on one line', () => {

@@ -78,13 +78,13 @@ test('an answer about something that no entry point reaches says so', () => {
   const sync =
     'apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: a, namespace: flux-system}\nspec: {path: blog}'
   const { word, notes } = ask({ ...ELSEWHERE, 'cluster/sync.yaml': sync, ...overlay('shop', granting('list')) }, LIST)
-  assert.deepEqual([word, notes], ['Allowed', ['No entry point of Flux or Argo CD reaches this']])
+  assert.deepEqual([word, notes], ['Allowed', ['Flux does not deploy these files']])
 })
 
 test('an error is denied whatever a gap has', () => {
   const files = overlay('shop', `${granting('get')}\n---\n${RELEASE}`)
   assert.equal(ask(files, LIST).word, 'Depends')
-  assert.match(ask(files, ERROR).verdict, /^Denied: .*whatever is in the chart of HelmRelease shop\/web/)
+  assert.match(ask(files, ERROR).verdict, /^Denied: .*Not checked: the chart of HelmRelease shop\/web/)
   assert.equal(ask(ELSEWHERE, ERROR.replace(':web', ':jobs')).word, 'Denied')
 })
 
@@ -105,3 +105,24 @@ test('if the files allow what an error denies, the cluster must differ from them
     ask(overlay('shop', granting('list')), ERROR).verdict,
     /^Allowed: .*the cluster must differ from these files/,
   ))
+
+test('the account in a pasted error selects the files, whichever file is open', () => {
+  const application = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: platform, namespace: argocd}
+spec:
+  source: {repoURL: "https://example.com/repo.git", path: platform}
+  destination: {server: "https://kubernetes.default.svc", namespace: shop}`
+  const files = textsOf({
+    'apps/platform.yaml': application,
+    ...overlay('platform', granting('get').replaceAll('web', 'other')),
+    'platform/release.yaml': RELEASE,
+    'platform/kustomization.yaml': 'resources: [all.yaml, release.yaml]',
+    'manual/web.yaml': granting('get'),
+  })
+  const [withoutOpenFile] = explain(files, ERROR)
+  const [withOpenFile] = explain(files, ERROR, { openFile: 'platform/all.yaml' })
+  assert.match(withoutOpenFile?.reason ?? '', /Role shop\/web/)
+  assert.deepEqual(withOpenFile, withoutOpenFile)
+  assert.ok(withOpenFile?.notes.includes('Argo CD and Flux do not deploy these files'), withOpenFile?.notes.join())
+})

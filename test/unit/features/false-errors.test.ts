@@ -138,7 +138,7 @@ describe('the assumed version', () => {
 
   it('is named by an error that older versions do not have', () => assert.deepEqual(isNamed(AMBIGUOUS), [true]))
 
-  it('is named for a removed API', () => {
+  it('is not named for an API that no supported version has', () => {
     const texts = [
       'apiVersion: rbac.authorization.k8s.io/v1beta1\nkind: Role\nmetadata: {name: a}\n',
       'apiVersion: storage.k8s.io/v1beta1\nkind: CSIDriver\nmetadata: {name: a}\nspec: {}\n',
@@ -146,7 +146,7 @@ describe('the assumed version', () => {
     ]
     assert.deepEqual(
       texts.flatMap(text => isNamed(text)),
-      [true, true, true],
+      [false, false, false],
     )
   })
 

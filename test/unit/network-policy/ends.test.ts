@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { resolveEndpoints } from '../../../server/src/analyzers/network-policy/explain/resolve-ends.ts'
 import { suggestConnections } from '../../../server/src/analyzers/network-policy/explain/suggested-ends.ts'
+import { indexPolicyPlaces } from '../../../server/src/analyzers/network-policy/policy-places.ts'
 import { objectsOfDocument } from '../../../server/src/analyzers/objects.ts'
 import { buildManifestCluster, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
@@ -30,7 +31,11 @@ function anyEnd(text: string) {
   const parsed = parseRequest(`${text} -> 192.0.2.1 TCP 1`)
   const [request] = 'requests' in parsed ? parsed.requests : []
   assert(request && 'from' in request, text)
-  const [suggestion] = suggestConnections(request, cluster, [])
+  const [suggestion] = suggestConnections(
+    request,
+    cluster,
+    indexPolicyPlaces([], () => assert.fail()),
+  )
   assert(suggestion)
   return resolveEndpoints({ ...suggestion.connection, protocol: 'TCP', port: 1 }, cluster).from
 }

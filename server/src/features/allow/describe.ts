@@ -28,7 +28,7 @@ export function* describeEdit(edit: VerifiedEdit, { start, questions, options }:
   const sentences = [
     ...remediesInWords(remedies),
     ...Array.from(switches, title => `This applies with ${title}`),
-    ...sentenceAbout('It changes', yield* changedDeployments(edit), otherCopies.length > 0 ? 1 : 2),
+    ...sentenceAbout('It changes', yield* changedDeployments(edit), 2),
     ...(addsAddressToTemplate(edit, start.snapshot) ? ['The address is then fixed for every user of the chart'] : []),
     ...sentenceAbout('It also allows', effectsInWords(findUnstatedEffects(edit))),
     ...dangersIn(sideChanges)

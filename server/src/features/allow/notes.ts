@@ -50,7 +50,9 @@ const warnOfGeneratedFiles = ({ texts, snapshot }: VerifiedEdit): string[] =>
 
 function nameOtherCopies(otherCopies: readonly string[]): string[] {
   if (otherCopies.length === 0) return []
-  return [`Other copies still deny it: ${formatShortList(otherCopies, unquoted)}. To edit one, use --deployment.`]
+  return [
+    `Other copies still deny it: ${formatShortList(otherCopies, unquoted)}. To edit a copy, select it and ask again.`,
+  ]
 }
 
 /**

@@ -24,7 +24,7 @@ export const groupCoverageRows = ({ operations, exceptions }: Coverage): [string
     ([group, requests]) => [group, coverageRows(requests)],
   )
 
-/** "Records 38 of 42 operations that matter, and 2 more in part"; undefined if that depends on template values. */
+/** "Records 38 of 42 sensitive operations, and 2 more in part"; undefined if that depends on template values. */
 export function coverageInWords(coverage: Coverage): string | undefined {
   if (templateGapOf(coverage)) return undefined
   const { operations, exceptions } = coverage
@@ -32,7 +32,7 @@ export function coverageInWords(coverage: Coverage): string | undefined {
   const isLogged = ({ contains }: RecordedRequest) => contains !== 'nothing'
   const fully = requestsByOperation.filter(requests => requests.every(isLogged)).length
   const partly = requestsByOperation.filter(requests => requests.some(isLogged)).length - fully
-  return `Records ${fully} of ${requestsByOperation.length} operations that matter${partly > 0 ? `, and ${partly} more in part` : ''}`
+  return `Records ${fully} of ${requestsByOperation.length} sensitive operations${partly > 0 ? `, and ${partly} more in part` : ''}`
 }
 
 /** If all stages of a request are omitted, it is not logged at any level. */

@@ -5,9 +5,10 @@ import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Subject } from '../../analyzers/reads.ts'
 import { CLUSTER_DIFFERS } from '../../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { listAnd, listOr } from '../../base/wording.ts'
+import { listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { SnapshotAnswer } from '../../workspace/answers/ask.ts'
+import type { Condition } from '../../workspace/answers/compare.ts'
 import { notesOnUnread } from '../../workspace/answers/provenance.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
@@ -96,9 +97,8 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
     const remarks = [`But ${words.event}, ${CLUSTER_DIFFERS}`, ...causes]
     return { ...draft, reason: () => withRemarks(draft.reason(), ...remarks) }
   }
-  const unknown = conditions.map(({ reason }) => reason)
   const notes = [
-    ...(unknown.length > 0 ? [`${words.source} shows that it is denied, whatever is in ${listAnd(unknown)}`] : []),
+    ...conditions.map(formatUnchecked),
     ...(hasNoDeployment ? [`These files have nothing about ${words.about}`, ...notesOnUnread(snapshot)] : []),
   ]
   const reason = (): Reason => {
@@ -109,4 +109,12 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
   const denied = { allowed: false, dependsOn: [] }
   if (draft.kind === 'rbac') return { ...draft, reason, outcome: { ...draft.outcome, ...denied } }
   return { ...draft, reason, outcome: { ...draft.outcome, ...denied } }
+}
+
+/** Words an unknown that the evidence makes irrelevant: "4 remote sources were not checked". */
+function formatUnchecked({ reason, gaps = [] }: Condition): string {
+  const count = reasonsOf(gaps).length
+  if (count < 2) return `Not checked: ${reason}`
+  const areRemote = gaps.every(({ cause }) => cause.type === 'remote' || cause.type === 'dependency')
+  return `${count} ${areRemote ? 'remote sources' : 'sources'} were not checked`
 }

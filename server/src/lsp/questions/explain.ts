@@ -1,5 +1,6 @@
 import { analyzers } from '../../analyzers/index.ts'
 import type { Explanation } from '../../api/explanation.ts'
+import type { Request } from '../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -64,7 +65,7 @@ function* answerExplain(
   const command = moveAuditToSentRequests(answeredRequests, parsed.main)
   const answers = command.answers.map(({ request, explanations }) => ({
     request,
-    explanations: keepRequestedKinds(explanations, getRequestedKinds),
+    explanations: keepRequestedKinds(request, explanations, getRequestedKinds),
   }))
   const main = answers[command.main]
   const followUps = main
@@ -81,13 +82,17 @@ function* answerExplain(
   }
 }
 
-/** Keeps the explanations of the requested kinds, and adds a title to each. If none of these kinds answers, it keeps all. */
+/**
+ * Keeps the explanations of the requested kinds, and adds a title to each. If none of these kinds answers, it keeps all.
+ * A pasted denial also keeps all, because it is about RBAC whichever file is open.
+ */
 function keepRequestedKinds(
+  request: Request,
   explanations: readonly Explanation[],
   getRequestedKinds: () => ReadonlySet<string>,
 ): TitledExplanation[] {
   const titled = explanations.map(explanation => ({ ...explanation, engine: titleOfAnalyzer(explanation.kind) }))
-  if (titled.length <= 1) return titled
+  if (titled.length <= 1 || ('wasDenied' in request && request.wasDenied)) return titled
   const requested = titled.filter(({ kind }) => getRequestedKinds().has(kind))
   return requested.length > 0 ? requested : titled
 }

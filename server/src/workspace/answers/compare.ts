@@ -1,6 +1,7 @@
 /** Compares the answers of clusters, and of the namespaces that their files can be applied to. If they differ, the answer is "depends". */
 
 import { mapTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Cluster } from '../cluster.ts'
@@ -15,6 +16,8 @@ export interface Condition {
   note?: string
   /** A download can close one of the gaps that it is about. */
   needsDownload?: boolean
+  /** The gaps that it is about, if it is about nothing else. */
+  gaps?: readonly Gap[]
 }
 
 /** How to ask one cluster, and how to compare the values. */
@@ -55,7 +58,11 @@ export function* askInNamespaces<T>(
   const values = yield* mapTask(namespaces, namespace => query.ask(cluster.appliedTo(namespace)))
   const last = values.at(-1) as T
   const index = values.findIndex(value => value !== last && !query.isSame(value, last))
-  if (index < 0) return { value: values[0] as T, conditions: [], values }
+  if (index < 0) {
+    // The verdicts agree, so the value for which a policy decides has the better reason.
+    const decided = values.length > 1 ? values.find(value => query.decidingObjects(value).length > 0) : undefined
+    return { value: decided ?? (values[0] as T), conditions: [], values }
+  }
   const condition = { reason: FILES_NAMESPACE_REASON, holdsIf: `these files are applied to ${namespaces[index]}` }
   return { value: values[index] as T, conditions: [condition], values }
 }

@@ -120,13 +120,17 @@ function describeUnknowns(
       !missingValues.has(object.changedBy ?? '') || (gaps.length === 0 && isNearSubjects(object, deployments, query)),
   )
   const needsDownload = gaps.some(canBeDownloaded)
-  return describeGap(relevantObjects, summarizeGaps(gaps)).map(condition => ({ ...condition, needsDownload }))
+  return describeGap(relevantObjects, summarizeGaps(gaps)).map(condition => ({
+    ...condition,
+    needsDownload,
+    ...(relevantObjects.length === 0 && { gaps }),
+  }))
 }
 
 function summarizeGaps(gaps: readonly Gap[]): string | undefined {
   const [first, ...further] = new Set(gaps.map(({ reason }) => reason))
   if (further.length === 0) return first
-  return `${first} and ${further.length === 1 ? further[0] : formatMore(further.length, 'gap')}`
+  return `${first} and ${further.length === 1 ? further[0] : formatMore(further.length, 'source')}`
 }
 
 /** Whatever is changed in a Role or a RoleBinding, it only applies in a namespace. */

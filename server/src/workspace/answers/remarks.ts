@@ -1,12 +1,12 @@
 /** The lines that say what would change a verdict: "With networkPolicy.enabled=true: denied", "With k8s/security too: denied". */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import { isNamedSubject } from '../../analyzers/reads.ts'
 import { titleOfDeployment } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { toReleaseChoice } from '../charts/chart-deployment.ts'
 import { formatCutSearch } from '../charts/policy-templates.ts'
@@ -75,14 +75,14 @@ export function* describeCutSearches<T>(
 export function* describeLeftOut<T>(context: QueryContext<T>, outcome: Outcome<T>): Task<string[]> {
   const { choice, shown } = outcome
   const { query } = context
-  if (choice.isEmpty || (query.request && !query.wordFor)) return describeUnreached(context, outcome, [])
+  if (choice.isEmpty || (query.request && !query.wordFor)) return describeUnreached(context, outcome)
   const isSelection = choice.selected.length > 0
   // Whoever selects a deployment knows that it has alternatives.
   const leftOut = choice.leftOut(shown).filter(({ isCopy }) => !(isSelection && isCopy))
   const remarks = query.request
     ? yield* describeOtherVerdicts(context, outcome, leftOut)
     : describeNotShown(context, outcome, isSelection ? [] : leftOut)
-  return [...remarks, ...describeUnreached(context, outcome, leftOut)]
+  return [...remarks, ...describeUnreached(context, outcome)]
 }
 
 /** "With install.yaml instead: denied" for a copy, and "With k8s/security too: denied" for anything else. */
@@ -163,33 +163,18 @@ function describeNotShown<T>(
   return [`This list is for ${formatNames(listed, snapshot)}. Not shown: ${formatNames(notShown, snapshot)}`]
 }
 
-/** Names what was asked and no entry point applies, and the entry points that lost because they only may have a subject. */
-function describeUnreached<T>(
-  { snapshot, query }: QueryContext<T>,
-  { choice, asked }: Outcome<T>,
-  leftOut: readonly LeftOut[],
-): string[] {
-  if (choice.isEmpty || !choice.hasEntryPoints) return []
+/** Says which of the evaluated deployments Flux or Argo CD does not deploy, in a repository that uses one of them. */
+function describeUnreached<T>({ snapshot }: QueryContext<T>, { choice, asked }: Outcome<T>): string[] {
+  const tools = [...new Set(choice.entryPoints.flatMap(entryPoint => entryPoint.tools ?? []))].sort()
+  if (choice.isEmpty || tools.length === 0) return []
+  const doesNotDeploy = `${listAnd(tools)} ${tools.length > 1 ? 'do' : 'does'} not deploy`
   const isActiveEntryPoint = (deployment: Deployment) => isEntryPoint(deployment) && isSwitchedOn(deployment)
   const withEntryPoint = asked.filter(({ deployments }) => deployments.some(isActiveEntryPoint))
-  if (withEntryPoint.length > 0) {
-    const joined = withEntryPoint.flatMap(({ deployments }) =>
-      deployments.filter(deployment => !isEntryPoint(deployment)),
-    )
-    return joined.length > 0 ? [`No entry point of Flux or Argo CD reaches ${formatNames(joined, snapshot)}`] : []
-  }
-  const subjects = choice.selected.length > 0 ? [] : query.subjects.filter(isNamedSubject)
-  const mayHave = leftOut
-    .map(({ deployment }) => deployment)
-    .filter(
-      deployment => isActiveEntryPoint(deployment) && subjects.some(subject => mayHaveSubject(deployment, subject)),
-    )
-  return [
-    'No entry point of Flux or Argo CD reaches this',
-    ...(mayHave.length > 0
-      ? [`${formatNames(mayHave, snapshot)} may have it too, in a source that is not in these files`]
-      : []),
-  ]
+  if (withEntryPoint.length === 0) return [`${doesNotDeploy} these files`]
+  const joined = withEntryPoint.flatMap(({ deployments }) =>
+    deployments.filter(deployment => !isEntryPoint(deployment)),
+  )
+  return joined.length > 0 ? [`${doesNotDeploy} ${formatNames(joined, snapshot)}`] : []
 }
 
 function formatNames(deployments: readonly Deployment[], { nameOf }: Snapshot): string {

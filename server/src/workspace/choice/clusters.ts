@@ -29,7 +29,7 @@ import { type ChosenCluster, joinDeployments } from './chosen-cluster.ts'
 import type { DeploymentGroup } from './conflicts.ts'
 import { groupDeployments } from './group.ts'
 import { findFallbackGroups, findLeftOut, type LeftOut } from './left-out.ts'
-import { listDeploymentsFor } from './list.ts'
+import { type ListedDeployments, listDeploymentsFor } from './list.ts'
 import { bindsAccount, hasSubject, mayHaveSubject, type Query, withAddressesResolved } from './query.ts'
 import { rankDeployments, without } from './rank.ts'
 
@@ -43,8 +43,8 @@ export interface ClusterChoice {
   isComplete: boolean
   /** The deployments that the user has selected. */
   selected: readonly Deployment[]
-  /** Whether the files have an entry point of Flux or Argo CD that is switched on. */
-  hasEntryPoints: boolean
+  /** The enabled Flux and Argo CD entry points in the files. */
+  entryPoints: readonly Deployment[]
   /** What is in none of the clusters, and could change the answer of this one. */
   leftOut(shown: ChosenCluster): LeftOut[]
   /** The clusters to ask if all of `clusters` allow a request that was denied. */
@@ -53,7 +53,7 @@ export interface ClusterChoice {
 
 /** Runs the five steps that the top of this file describes. Each `yield` is a pause for the language server. */
 export function* chooseClusters(snapshot: Snapshot, asked: Query, options: ExplainOptions): Task<ClusterChoice> {
-  const listed = yield* listDeploymentsFor(snapshot, asked, options)
+  const listed = yield* listWithOpenFile(snapshot, asked, options)
   const query = withAddressesResolved(asked, listed.deployments)
   const chosen = chooseDeployments(listed, query)
   yield
@@ -74,13 +74,29 @@ export function* chooseClusters(snapshot: Snapshot, asked: Query, options: Expla
     isEmpty: first === undefined,
     isComplete,
     selected: listed.selected,
-    hasEntryPoints: switchedOn.some(isEntryPoint),
+    entryPoints: switchedOn.filter(isEntryPoint),
     leftOut: shown => findLeftOut(searchNextTo(shown.deployments)),
     *fallbacks() {
       if (!first || listed.selected.length > 0) return []
       return (yield* findFallbackGroups(searchNextTo(first))).map(group => joinGroup(snapshot, group))
     },
   }
+}
+
+/**
+ * Runs step 1. The service account in a pasted error decides which files are meant, so the open file is ignored if its
+ * deployment lacks that account and another deployment has it.
+ */
+function* listWithOpenFile(snapshot: Snapshot, query: Query, options: ExplainOptions): Task<ListedDeployments> {
+  const listed = yield* listDeploymentsFor(snapshot, query, options)
+  const { openFile } = listed
+  const isPasted = query.request && 'wasDenied' in query.request && query.request.wasDenied
+  const account = query.subjects.find(({ type }) => type === 'account')
+  if (openFile === undefined || !isPasted || !account) return listed
+  const hasAccount = (deployment: Deployment) => hasSubject(deployment, account)
+  if (listed.deployments.some(deployment => deployment.files.has(openFile) && hasAccount(deployment))) return listed
+  const withoutOpenFile = yield* listDeploymentsFor(snapshot, query, { ...options, openFile: undefined })
+  return withoutOpenFile.deployments.some(hasAccount) ? withoutOpenFile : listed
 }
 
 /** The cluster of a group, with the optional parts that step 1 has switched on. */

@@ -18,6 +18,7 @@ import { type Project, toLiteralProject } from '../project.ts'
 import { withApisOfCluster } from './cluster-apis.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { followApplications, listPartResources, type Part, type Tools } from './follow.ts'
+import { nameGitOpsTool } from './kinds.ts'
 import { findRepository } from './repository.ts'
 import { findChartStarts, findStarts, type Start } from './starts.ts'
 
@@ -172,6 +173,7 @@ function joinParts(path: string, parts: readonly Part[], namespace: string | und
   return {
     source: 'entry point',
     path,
+    tools: [...new Set(parts.flatMap(({ application }) => (application ? nameGitOpsTool(application.object) : [])))],
     resources: namespace === undefined ? resources : resources.map(placed),
     gaps: active.flatMap(({ applied }) => applied.gaps),
     files: new Set(parts.flatMap(({ applied }) => applied.files)),

@@ -23,6 +23,10 @@ export function deployerKindOf({ apiVersion, kind, outerPath }: KubernetesObject
     : undefined
 }
 
+/** Names the tool that reconciles a Flux or Argo CD object. */
+export const nameGitOpsTool = ({ apiVersion }: KubernetesObject): string =>
+  apiVersion?.startsWith(`${GROUPS.Application}/`) ? 'Argo CD' : 'Flux'
+
 /** A quick search for Kustomizations and instances of Flux, Applications and ApplicationSets. */
 export const mayHaveEntryPoint = (text: string): boolean =>
   text.includes('kustomize.toolkit.fluxcd.io/v') ||

@@ -111,7 +111,6 @@ export const editing: Partial<Editing> = {
   values: suggestAuditPolicyValues,
   snippets: () => SNIPPETS,
   templates: [TEMPLATE],
-  questions: () => [{ title: 'Which operations does this policy record?', page: 'coverage' }],
   examples,
   answer,
 }

@@ -7,6 +7,7 @@ import { type AddressEndpoint, type Endpoint, isSameAddress } from '../evaluate/
 import type { Protocol } from '../evaluate/port-set.ts'
 import { resolveDestination, resolveEndpoints } from '../explain/resolve-ends.ts'
 import { suggestConnections } from '../explain/suggested-ends.ts'
+import type { PolicyPlaces } from '../policy-places.ts'
 import { hasAllLabels, isWholeWorkload, lacksLabels, stableLabels } from './selectors.ts'
 
 export type NeededPort = { protocol: Protocol; port: number }
@@ -28,15 +29,15 @@ export const DNS_PORTS: NeededPort[] = [
 
 export const formatNeededPort = ({ protocol, port }: NeededPort): string => `${protocol} ${port}`
 
-/** `namespaces` are those that have policies. */
+/** Resolves the ends and ports of the requested connections, in the most likely namespace. */
 export const listNeededConnections = (
   requests: readonly Request[],
   cluster: ManifestCluster,
-  namespaces: readonly string[],
+  places: PolicyPlaces,
 ): NeededConnection[] =>
   requests.flatMap(request => {
     if (!('from' in request)) return []
-    const connection = suggestConnections(request, cluster, namespaces)[0]?.connection ?? request
+    const connection = suggestConnections(request, cluster, places)[0]?.connection ?? request
     const { protocol = 'TCP', port = 0 } = connection
     const { from, to } = resolveEndpoints({ ...connection, protocol, port }, cluster)
     const portsOfPods = dialedPorts(connection, to, cluster).map(dialed => {

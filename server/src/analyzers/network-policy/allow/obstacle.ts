@@ -4,10 +4,10 @@ import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { ExplainContext } from '../../context.ts'
 import type { Obstacle } from '../../remedy.ts'
-import { namespacesWithPolicies } from '../evaluate/policies.ts'
 import { SIDES } from '../evaluate/selection.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
-import { createEvaluatorForObjects } from '../policy-of.ts'
+import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
+import { indexPolicyPlaces } from '../policy-places.ts'
 import { formatRequestWithLabels, whySubjectIsUnknown } from './ask-with-labels.ts'
 import { listNeededConnections, type NeededConnection } from './needed.ts'
 import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
@@ -23,7 +23,8 @@ export function findConnectionObstacle(
 ): Obstacle | undefined {
   const { cluster } = context
   const evaluator = createEvaluatorForObjects(objects, context)
-  for (const needed of listNeededConnections(requests, cluster, namespacesWithPolicies(objects))) {
+  const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context))
+  for (const needed of listNeededConnections(requests, cluster, places)) {
     // The answer to the request already corrects a misspelled name, which must not open a whole namespace.
     if (findUnknownEnds(needed.request, needed, cluster).some(({ isMistake }) => isMistake)) continue
     const obstacle = findObstacle(needed, { evaluator, cluster })

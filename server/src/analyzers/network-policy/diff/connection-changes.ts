@@ -5,7 +5,8 @@ import { mapVersions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft } from '../../diff.ts'
 import { listNeededConnections } from '../allow/needed.ts'
 import { namespacesWithPolicies } from '../evaluate/policies.ts'
-import { createEvaluatorForObjects } from '../policy-of.ts'
+import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
+import { indexPolicyPlaces } from '../policy-places.ts'
 import { createVersionViews } from './allowed-peers.ts'
 import { buildEndClasses, type NetworkVersion } from './ends.ts'
 import { mergeRowsIntoEntries } from './entries.ts'
@@ -17,7 +18,9 @@ import { listWorkloadChanges } from './workload-changes.ts'
 
 export function* diffConnections({ changes, except, ...compared }: Compared): Task<DiffDraft> {
   const versions = mapVersions(version => networkVersion(compared[version]))
-  const wanted = listNeededConnections(except, versions.before.cluster, versions.before.namespaces)
+  const { objects, context } = compared.before
+  const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context))
+  const wanted = listNeededConnections(except, context.cluster, places)
   const comparison = { ...versions, changes, influences: createInfluences(versions, changes), wanted }
   const ends = buildEndClasses(
     comparison,

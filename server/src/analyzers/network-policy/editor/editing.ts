@@ -28,7 +28,6 @@ const SNIPPETS: Readonly<Record<string, string>> = {
 /** What an editor offers in a NetworkPolicy. */
 export const editing: Partial<Editing> = {
   summary: summarizeNetworkPolicy,
-  questions: () => [{ title: 'Which connections are allowed?', page: 'reach' }],
   forms: ['connection'],
   hover: networkPolicyHover,
   refactorings: listNetworkRefactorings,

@@ -4,22 +4,24 @@ import { memoize, once } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { isAnyPod } from '../../../request/connection.ts'
 import type { ExplainContext } from '../../context.ts'
-import { type ExplanationDraft, withRemarks } from '../../explanation.ts'
+import { type ExplanationDraft, type StepDraft, withRemarks } from '../../explanation.ts'
 import { listNameMistakeReasons } from '../../unknown-names.ts'
 import { createEvaluator } from '../evaluate/evaluator.ts'
-import { indexPolicies, namespacesWithPolicies, policiesByNamespace } from '../evaluate/policies.ts'
+import { indexPolicies, policiesByNamespace } from '../evaluate/policies.ts'
 import type { NetworkPolicy } from '../model.ts'
+import { indexPolicyPlaces } from '../policy-places.ts'
 import { evaluateAnyPort } from './any-port.ts'
+import { withLikelyLabels } from './likely-labels.ts'
 import { describeOppositeVerdicts, type Reevaluate } from './opposite-assumptions.ts'
 import { otherCausesOfFailure } from './other-causes.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import type { AdjustPod } from './resolve-ends.ts'
-import { suggestConnections } from './suggested-ends.ts'
+import { type SuggestedConnection, suggestConnections } from './suggested-ends.ts'
 import { buildSideStep } from './trace/side-step.ts'
 import { listDenyingPolicies, policyAllows } from './trace/side-words.ts'
-import { describeConnectionVerdict, describeDenialCause, findDecidingSides } from './trace/verdict.ts'
+import { describeConnectionVerdict, describeDenialCause, findDecidingSides, type ShownCase } from './trace/verdict.ts'
 import { findUnknownEnds, withSuggestedEnds } from './unknown-ends.ts'
 
 /** Explains connections, one at a time. There is no answer if there are no objects. */
@@ -31,40 +33,42 @@ export function createConnectionExplainer(
   const objectsIn = policiesByNamespace(objects)
   const readOnce = memoize(read)
   const evaluator = createEvaluator(indexPolicies(objectsIn, readOnce, cluster))
-  const namespaces = once(() => namespacesWithPolicies(objects).filter(name => !hasPlaceholder(name)))
+  const places = once(() => indexPolicyPlaces(objects, readOnce))
   const isRead = new Set<string>()
+  const evaluate = (connection: Connection, adjustPod?: AdjustPod): EvaluatedConnection => {
+    const { protocol = 'TCP', port } = connection
+    if (port === undefined) return evaluateAnyPort(connection, evaluator, cluster, adjustPod)
+    return evaluateConnection({ ...connection, protocol, port }, evaluator, cluster, adjustPod)
+  }
   return function* (request) {
     if (!isConnection(request)) return []
     const answers: PlacedAnswer[] = []
-    for (const { connection, condition } of suggestConnections(request, cluster, namespaces())) {
+    for (const { connection, condition, assumptions } of suggestConnections(request, cluster, places())) {
       // Reading thousands of policies takes longer than evaluating them.
       for (const end of [connection.from, connection.to]) {
         if (!('namespace' in end) || end.namespace === undefined || isRead.has(end.namespace)) continue
         yield* flatMapTask(objectsIn(end.namespace), object => [readOnce(object)])
         isRead.add(end.namespace)
       }
-      const { protocol = 'TCP', port } = connection
-      const evaluate = (adjustPod?: AdjustPod) =>
-        port === undefined
-          ? evaluateAnyPort(connection, evaluator, cluster, adjustPod)
-          : evaluateConnection({ ...connection, protocol, port }, evaluator, cluster, adjustPod)
-      answers.push({ evaluated: evaluate(), reevaluate: evaluate, condition })
+      answers.push({ connection, evaluated: evaluate(connection), condition, assumptions })
       yield
     }
     const chosen = chooseAnswer(answers)
     const object = chosen && (answering(chosen.evaluated) ?? objects[0] ?? anyOf(cluster))
     if (!object) return []
-    const draft = explanationOf(request, chosen, object, cluster)
-    const remarks = () => [...otherCausesOfFailure(chosen.evaluated, evaluator, cluster), ...chosen.remarks]
+    const draft = explanationOf(request, chosen, { evaluate, object, cluster })
+    const remarks = () => [
+      ...otherCausesOfFailure(chosen.evaluated, evaluator, cluster),
+      ...chosen.assumptions,
+      ...chosen.remarks,
+    ]
     return [{ ...draft, reason: () => withRemarks(draft.reason(), ...remarks()) }]
   }
 }
 
 /** The answer if the ends are in the namespaces that `condition` names. */
-interface PlacedAnswer {
+interface PlacedAnswer extends SuggestedConnection {
   evaluated: EvaluatedConnection
-  reevaluate: Reevaluate
-  condition: string
 }
 
 /** The last answer is for a namespace without policies, so it has the least to tell. `condition` is "" if all agree. */
@@ -87,39 +91,62 @@ const isConnection = (request: Request): request is Connection => 'from' in requ
 
 const resultOf = ({ outcome }: EvaluatedConnection): string => JSON.stringify([outcome.allowed, outcome.ports])
 
-function explanationOf(
-  request: Connection,
-  { evaluated, reevaluate, condition }: PlacedAnswer,
-  object: KubernetesObject,
-  cluster: ManifestCluster,
-): ExplanationDraft {
-  const { egress, ingress, asking } = evaluated
-  const unknown = findUnknownEnds(request, asking, cluster)
+interface ExplanationContext {
+  evaluate(connection: Connection, adjustPod?: AdjustPod): EvaluatedConnection
+  /** The object that the answer is attributed to. */
+  object: KubernetesObject
+  cluster: ManifestCluster
+}
+
+function explanationOf(request: Connection, answer: PlacedAnswer, context: ExplanationContext): ExplanationDraft {
+  const { evaluated, connection, condition } = answer
+  const { evaluate, object, cluster } = context
+  const unknown = findUnknownEnds(withResolvedNamespaceEnds(request, connection), evaluated.asking, cluster)
   const reasons = [...listNameMistakeReasons(unknown), ...(condition ? ['the namespace that the request means'] : [])]
   const outcome: ConnectionOutcome =
     reasons.length > 0
       ? { ...evaluated.outcome, allowed: 'depends', dependsOn: [...reasons, ...evaluated.outcome.dependsOn] }
       : evaluated.outcome
+  const getShownCase = once(() => chooseShownCase(answer, context))
   return {
     kind: 'network-policy',
     object,
     reason() {
-      const names = { unknown, meant: withSuggestedEnds(request, unknown) }
+      const areLabelsIrrelevant = [evaluated.egress, evaluated.ingress].every(({ verdict }) => verdict !== 'depends')
+      const names = { unknown, meant: withSuggestedEnds(request, unknown), areLabelsIrrelevant }
+      const reevaluate: Reevaluate = adjustPod => evaluate(connection, adjustPod)
       const opposites = outcome.allowed === 'depends' ? {} : describeOppositeVerdicts(evaluated, reevaluate, cluster)
-      return describeConnectionVerdict(evaluated, names, opposites, cluster, condition)
+      return describeConnectionVerdict(getShownCase(), names, opposites, cluster)
     },
     outcome,
-    trace() {
-      if (unknown.some(({ isMistake }) => isMistake)) return []
-      const deciding = findDecidingSides(evaluated)
-      const sides = new Set([...deciding, egress, ingress])
-      return Array.from(sides, side => {
-        const step = buildSideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object, cluster)
-        const cause = describeDenialCause(side, asking)
-        return cause === undefined ? step : { ...step, cause }
-      })
-    },
+    trace: () => (unknown.some(({ isMistake }) => isMistake) ? [] : traceConnection(getShownCase().evaluated, context)),
   }
+}
+
+/** Chooses the case that the sentence and the tree explain. If the labels of a pod are unknown, it has example labels. */
+function chooseShownCase(
+  { connection, evaluated, condition }: PlacedAnswer,
+  { evaluate }: ExplanationContext,
+): ShownCase {
+  const labeled = evaluated.outcome.allowed === 'depends' ? withLikelyLabels(connection, evaluated) : undefined
+  if (labeled) return { evaluated: evaluate(labeled.connection), conditions: labeled.conditions }
+  return { evaluated, conditions: condition ? [condition] : [] }
+}
+
+function traceConnection(evaluated: EvaluatedConnection, { object, cluster }: ExplanationContext): StepDraft[] {
+  const { egress, ingress, asking } = evaluated
+  const deciding = findDecidingSides(evaluated)
+  return Array.from(new Set([...deciding, egress, ingress]), side => {
+    const step = buildSideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object, cluster)
+    const cause = describeDenialCause(side, asking)
+    return cause === undefined ? step : { ...step, cause }
+  })
+}
+
+/** An end that names a namespace is not a missing workload, so it takes the form that it was resolved to. */
+function withResolvedNamespaceEnds(request: Connection, placed: Connection): Connection {
+  const endAt = (side: 'from' | 'to') => (isAnyPod(placed[side]) ? placed[side] : request[side])
+  return { ...request, from: endAt('from'), to: endAt('to') }
 }
 
 /** The first policy that denies, or else the first that allows, or else one of the two pods. */

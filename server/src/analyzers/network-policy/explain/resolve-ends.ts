@@ -8,6 +8,7 @@ import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import { canDifferFromText } from '../../../objects/object.ts'
 import { type Labels, selectsLabels } from '../../../objects/selectors.ts'
+import { ANY_POD } from '../../../request/connection.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { API_SERVER, API_SERVER_NAMESPACE, findApiService, isApiService, isUsualApiServiceIp } from '../api-server.ts'
 import { DNS_POD, isClusterDnsName } from '../dns-pod.ts'
@@ -63,7 +64,7 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
   if ('podName' in end) return namedEnd(namespace, end.podName, given, cluster)
   const labels = given ?? new Map<string, string>()
   const workload = findWorkloadByLabels(cluster.workloadsIn(namespace), labels)
-  const title = formatNamespacedName(namespace, `(${formatLabels(labels)})`)
+  const title = formatNamespacedName(namespace, labels.size > 0 ? `(${formatLabels(labels)})` : ANY_POD)
   const pod = podEndpoint({ title, namespace, workload, given: labels }, cluster)
   const { namespaceLabels } = end
   if (!namespaceLabels) return { end: pod }

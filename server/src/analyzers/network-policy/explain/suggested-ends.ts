@@ -3,10 +3,14 @@ import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { findWorkloadOfPod } from '../../../cluster/find-workload.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
+import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import { ANY_POD } from '../../../request/connection.ts'
 import { formatNamespaceName } from '../../quoting.ts'
 import { API_SERVER, API_SERVER_NAMESPACE } from '../api-server.ts'
+import type { PolicyPlaces } from '../policy-places.ts'
 import { formatLabels, KUBELET } from './resolve-ends.ts'
 
 /** A connection that a request can mean. */
@@ -14,6 +18,8 @@ export interface SuggestedConnection {
   connection: Connection
   /** "db is in shop"; "" if it is certain. */
   condition: string
+  /** How an end without a namespace was read, if no workload has its name: "(role=db) is assumed to be in shop". */
+  assumptions: string[]
 }
 
 /**
@@ -23,11 +29,19 @@ export interface SuggestedConnection {
 export function suggestConnections(
   connection: Connection,
   cluster: ManifestCluster,
-  ofPolicies: readonly string[],
+  places: PolicyPlaces,
 ): SuggestedConnection[] {
-  const ends = [connection.from, connection.to].map(end => asService(end, cluster, ofPolicies))
-  const known = ends.map(end => homesBySource(end, connection.from, cluster) ?? knownHomes(end, cluster))
+  const ofPolicies = places.namespaces
+  const ends = [connection.from, connection.to]
+    .map(end => asService(end, cluster, ofPolicies))
+    .map(end => asNamespace(end, cluster, places))
   const areFilesPlaced = cluster.namespace === FILES_NAMESPACE && !hasObjects(FILES_NAMESPACE, cluster, ofPolicies)
+  const known = ends.map(
+    end =>
+      homesBySource(end, connection.from, cluster) ??
+      knownHomes(end, cluster) ??
+      (areFilesPlaced ? homesByLabels(end, cluster, places) : undefined),
+  )
   const anywhere = areFilesPlaced ? [...known.flatMap(homes => homes ?? []), ...ofPolicies, FILES_NAMESPACE] : []
   const homes = known.map(
     knownNamespaces => knownNamespaces ?? (areFilesPlaced ? [...new Set(anywhere)] : [cluster.namespace]),
@@ -44,8 +58,21 @@ export function suggestConnections(
     return {
       connection: { ...connection, from, to },
       condition: candidatesInWords(placed.filter((_, i) => isAmbiguous(homes[i]))),
+      assumptions: [connection.from, connection.to].flatMap((written, i) =>
+        isAmbiguous(homes[i]) ? [] : (describeReading(written, placed[i] ?? written) ?? []),
+      ),
     }
   })
+}
+
+function describeReading(written: End, placed: End): string | undefined {
+  if ('ip' in written || 'ip' in placed || written.namespace !== undefined) return undefined
+  const { namespace = FILES_NAMESPACE } = placed
+  if (namespace === FILES_NAMESPACE) return undefined
+  const name = nameOf(written)
+  if (name === undefined) return `${labelsInWords(written)} is assumed to be in namespace ${namespace}`
+  const isNamespace = name === namespace && nameOf(placed) !== name
+  return isNamespace ? `${name} is a namespace, and is read as ${namespace}/${nameOf(placed)}` : undefined
 }
 
 const isAmbiguous = (homes: readonly string[] = []): boolean => homes.length > 1
@@ -70,6 +97,30 @@ function asService(end: End, cluster: ManifestCluster, ofPolicies: readonly stri
   const [service = '', namespace = '', ...more] = end.podName.split('.')
   const isKnown = cluster.namespaces.has(namespace) || hasObjects(namespace, cluster, ofPolicies)
   return more.length === 0 && isKnown ? { service, namespace } : end
+}
+
+/** A name that is not a workload or Service, but a namespace, means its only workload, or else any pod in it. */
+function asNamespace(end: End, cluster: ManifestCluster, places: PolicyPlaces): End {
+  if (!('podName' in end) || end.podLabels || knownHomes(end, cluster) !== undefined) return end
+  const namespace = end.podName
+  const isNamespace =
+    cluster.namespaces.has(namespace) ||
+    hasObjects(namespace, cluster, places.namespaces) ||
+    places.isSelectedByName(namespace)
+  if (!isNamespace) return end
+  const [workload, ...others] = cluster.workloadsIn(namespace)
+  const isOnlyWorkload = workload && others.length === 0 && !mayBeInGap(cluster, WORKLOAD_KINDS, namespace)
+  return { namespace, podName: isOnlyWorkload ? workload.name : ANY_POD }
+}
+
+/** The namespaces of the workloads with an end's labels, or else of the policies that ask for them; undefined if there are none. */
+function homesByLabels(end: End, cluster: ManifestCluster, places: PolicyPlaces): readonly string[] | undefined {
+  if (!('podLabels' in end) || !end.podLabels) return undefined
+  const pairs = Object.entries(end.podLabels)
+  const workloads = cluster.workloads.filter(({ labels }) => pairs.every(([key, value]) => labels.get(key) === value))
+  if (workloads.length > 0) return [...new Set(workloads.map(({ namespace }) => namespace))]
+  const namespaces = places.findNamespacesSelecting(new Map(pairs))
+  return namespaces.length > 0 ? namespaces : undefined
 }
 
 const isHost = (end: End, cluster: ManifestCluster): end is { podName: string } =>

@@ -3,6 +3,7 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
+import { isAnyPod } from '../../../request/connection.ts'
 import { canBecomeText } from '../../../yaml/placeholder.ts'
 import { describeUnknownName, type UnknownName } from '../../unknown-names.ts'
 import { isClusterDnsName } from '../dns-pod.ts'
@@ -37,7 +38,7 @@ export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEn
 
 function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): UnknownName[] {
   // Labels tell all that policies look at.
-  if ('ip' in end || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end) return []
+  if ('ip' in end || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
   const written = 'service' in end ? end.service : 'workload' in end ? end.workload.name : end.podName
   const isService = 'service' in end || (end.namespace === undefined && written.includes('.'))
   const [name = '', namespace = end.namespace] = isService ? written.split('.') : [written]

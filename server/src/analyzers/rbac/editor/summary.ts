@@ -68,7 +68,7 @@ const userOf = (account: ServiceAccount): string =>
 export const listRbacQuestions: Editing['questions'] = (object, context) => {
   const model = readUnguardedRbac(object, context)
   if (!model) return guardedQuestions(object, context)
-  if (model.kind !== 'ServiceAccount') return [{ title: 'Who has access to...', page: 'holders' }]
+  if (model.kind !== 'ServiceAccount') return []
   const { name } = model.metadata
   return model.incomplete || name === ''
     ? []

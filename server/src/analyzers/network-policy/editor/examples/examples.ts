@@ -63,7 +63,8 @@ function* connectionsOf(
   }
   const unrelated = listUnrelatedEnds(target)
   for (const rule of rules) {
-    const others = rule.peers.length === 0 ? unrelated : rule.peers.flatMap(peer => exampleEndsOfPeer(peer, target))
+    const podsFirst = rule.peers.toSorted((a, b) => Number(!!a.ipBlock) - Number(!!b.ipBlock))
+    const others = rule.peers.length === 0 ? unrelated : podsFirst.flatMap(peer => exampleEndsOfPeer(peer, target))
     for (const peerEnd of others) yield connection(peerEnd, rule)
   }
   for (const unrelatedEnd of unrelated) yield connection(unrelatedEnd, rules[0])

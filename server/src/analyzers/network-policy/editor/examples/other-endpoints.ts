@@ -7,6 +7,7 @@ import { parseCidr } from '../../../../kubernetes/cidr.ts'
 import { formatIp } from '../../../../kubernetes/ip.ts'
 import { rangesOfCidr } from '../../../../kubernetes/ip-ranges.ts'
 import { type LabelSelector, selectsLabels } from '../../../../objects/selectors.ts'
+import { ANY_POD } from '../../../../request/connection.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { namespaceOfPolicy } from '../../defaults.ts'
 import type { IPBlock, Peer } from '../../model.ts'
@@ -29,7 +30,7 @@ export const writableEndOfWorkload = (workload: Workload): WritableEnd => ({
 export function exampleEndOfSelector(selector: LabelSelector | undefined, namespace: string): WritableEnd {
   const labels = selector ? minimalLabelsForSelector(selector) : new Map<string, string>()
   const isEmpty = labels.size === 0
-  return { end: isEmpty ? { namespace, podName: 'any' } : { namespace, podLabels: Object.fromEntries(labels) } }
+  return { end: isEmpty ? { namespace, podName: ANY_POD } : { namespace, podLabels: Object.fromEntries(labels) } }
 }
 
 /** An end that the peer matches. */
@@ -69,8 +70,8 @@ export function listUnrelatedEnds({ policy, cluster }: PolicyContext): WritableE
   const namespace = namespaceOfPolicy(policy)
   return [
     ...someOf(cluster, namespace).map(writableEndOfWorkload),
-    { end: { namespace, podName: 'any' } },
-    { end: { namespace: 'default', podName: 'any' } },
+    { end: { namespace, podName: ANY_POD } },
+    { end: { namespace: 'default', podName: ANY_POD } },
     { end: { ip: '203.0.113.7' } },
   ]
 }

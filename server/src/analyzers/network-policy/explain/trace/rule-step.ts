@@ -2,7 +2,7 @@ import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { truthToStepResult } from '../../../explanation.ts'
 import { formatShortList, unquoted } from '../../../quoting.ts'
-import { conditionsInWords, hasConditions } from '../../../truth.ts'
+import { conditionsInWords, hasConditions, type Truth } from '../../../truth.ts'
 import { type Action, actionOfRule, networkRuleLabel } from '../../model.ts'
 import { findNearPeer, isNearMiss } from '../closest-rule.ts'
 import { isUnresolvedPortName } from '../port-result.ts'
@@ -35,18 +35,14 @@ export function buildNetworkRuleStep(
     role: 'rule',
     label: networkRuleLabel(rule),
     result: resultOf(evaluation, side),
-    reason: hasConditions(matches)
-      ? `${reason}, if ${conditionsInWords(matches)}`
-      : isNear
-        ? `${reason} (near miss)`
-        : reason,
+    reason: isNear && matches === false ? `${reason} (near miss)` : reason,
     at,
     ...(isNear && { near: true, brief: `not for ${miss}` }),
     ...(side.isDeciding && matches === true && { brief: effectOf(evaluation, side) }),
     ...(matches === true && rule.action === 'Deny' && { denies: true }),
     ...(isNear && isClosest && { decides: true }),
     // The reason of a match has its peer and its port.
-    ...(steps.length > 0 && { steps: matches === true ? steps.map(step => ({ ...step, repeats: true })) : steps }),
+    ...(steps.length > 0 && { steps: matches !== false ? steps.map(step => ({ ...step, repeats: true })) : steps }),
   }
 }
 
@@ -68,13 +64,20 @@ const effectOf = ({ rule }: NetworkPolicyRuleResult, { verdict, ruling }: SideRe
 type StepDetails = Pick<StepDraft, 'reason' | 'at'>
 
 function matchOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDetails {
-  const { rule, peers, ports } = evaluation
+  const { rule, peers, ports, matches } = evaluation
   const peer = peers.find(({ matches }) => matches !== false)
   const port = ports.find(({ matches }) => matches !== false)
-  const colon = peer?.cause.type === 'selected' ? '' : ':'
-  const who = peer ? `peer ${peer.peer.index + 1}${colon} ${peerMatchInWords(peer, side.otherEnd)}` : anyone(side)
+  const who = peer ? formatMatchingPeer(peer, side) : anyone(side)
   const what = port ? portCauseInWords(port, asking.connection, asking.to) : 'every port'
-  return { reason: `${effectOf(evaluation, side)} (${who}; ${what})`, at: atEntry(rule.path) }
+  const condition = hasConditions(matches) ? ` if ${conditionsInWords(matches)}` : ''
+  return { reason: `${effectOf(evaluation, side)}${condition} (${who}; ${what})`, at: atEntry(rule.path) }
+}
+
+/** "peer 1 selects shop/web". The rule states the conditions of a selector, so they are not repeated here. */
+function formatMatchingPeer(result: PeerResult, { otherEnd }: SideResult): string {
+  const label = `peer ${result.peer.index + 1}`
+  if (result.cause.type !== 'selected') return `${label}: ${peerMatchInWords(result, otherEnd)}`
+  return hasConditions(result.matches) ? label : `${label} ${peerMatchInWords(result, otherEnd)}`
 }
 
 const anyone = ({ side }: SideResult): string => (side === 'egress' ? 'any destination' : 'any source')
@@ -84,7 +87,7 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
   const { rule, peers, peerMatches, portMatches } = evaluation
   if (rule.noMatch !== undefined) return { reason: `${rule.noMatch}, so it does not match`, at: atEntry(rule.path) }
   if (peerMatches !== false) {
-    const who = peers.length > 0 ? 'matches the peer' : `is for ${anyone(side)}`
+    const who = peers.length > 0 ? formatPeerMatch(peerMatches) : `is for ${anyone(side)}`
     const at = atValue(placeOfPorts(evaluation))
     return { reason: `${who}, but ${describePortMismatch(evaluation, asking)}`, at }
   }
@@ -94,6 +97,10 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
   if (!told) return { reason: `none of its ${peers.length} peers matches`, at: atEntry(rule.path) }
   return { reason: peerMatchInWords(told, side.otherEnd), at: atValue(told.at) }
 }
+
+/** For a rule whose peers are not ruled out. An unknown address or label only may match. */
+export const formatPeerMatch = (peerMatches: Truth): string =>
+  hasConditions(peerMatches) ? 'may match the peer' : 'matches the peer'
 
 /** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve, after `lead`. */
 export function describePortMismatch(

@@ -56,7 +56,7 @@ function reasonOf(evaluated: SideResult): string {
   const words = sideInWords(evaluated) ?? 'policies apply only to pods, not to addresses'
   if (evaluated.why === 'other-engine') return `depends on ${words}`
   if (evaluated.verdict === 'depends' && evaluated.why !== 'policies') return `depends on the network plugin: ${words}`
-  return evaluated.verdict === 'depends' ? `${evaluated.likely} if ${conditionsInWords(evaluated.conditions)}` : words
+  return evaluated.verdict === 'depends' ? `may be ${evaluated.likely}` : words
 }
 
 const sideTitle = ({ side, subject }: SideResult): string => `${side} of ${subject.title}`
@@ -109,8 +109,8 @@ function resultOfPolicy({
   const { rule, matches = allows } = ruling.find(ruleResult => ruleResult.matches === true) ?? ruling[0] ?? {}
   const effect = EFFECTS[rule?.action ?? 'Accept']
   const result = matches === true && rule?.action === 'Deny' ? 'no-match' : truthToStepResult(matches)
-  if (matches !== false)
-    return { result, reason: matches === true ? effect : `${effect} if ${conditionsInWords(matches)}` }
+  // The rule's step states its conditions.
+  if (matches !== false) return { result, reason: matches === true ? effect : 'a rule may match' }
   if (rules.some(ruleResult => ruleResult.matches === true)) return { result: 'not-reached', reason: 'would allow it' }
   const none = isolates || indexed.api === 'kubernetes' ? 'no rule allows it' : 'no rule matches'
   return { result, reason: rules.length === 0 ? 'no rules' : none }

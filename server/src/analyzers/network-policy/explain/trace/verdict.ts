@@ -12,7 +12,7 @@ import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { peerMatchInWords } from './peer-words.ts'
 import { requestedPortInWords } from './port-words.ts'
-import { describePortMismatch } from './rule-step.ts'
+import { describePortMismatch, formatPeerMatch } from './rule-step.ts'
 import {
   allowingRuleInWords,
   assumptionInWords,
@@ -36,13 +36,27 @@ export function findDecidingSides({ egress, ingress }: EvaluatedConnection): Sid
   return candidates.find(({ length }) => length > 0) ?? sides
 }
 
-/** "Ingress rule 1 of db/from-shop allows TCP 5433, not TCP 5432". `condition` says which namespace is meant. */
+/** The case that an answer explains, and the conditions that lead to it: "db is in shop", "shop/db has role=db". */
+export interface ShownCase {
+  evaluated: EvaluatedConnection
+  conditions: readonly string[]
+}
+
+/** The ends that no file defines. */
+interface UnknownEnds {
+  unknown: readonly UnknownName[]
+  /** The connection with the similar names that the files have. */
+  meant: Connection
+  /** The verdict is the same for any labels of these ends. */
+  areLabelsIrrelevant: boolean
+}
+
+/** "Ingress rule 1 of db/from-shop allows TCP 5433, not TCP 5432" */
 export function describeConnectionVerdict(
-  evaluated: EvaluatedConnection,
-  { unknown, meant }: { unknown: readonly UnknownName[]; meant: Connection },
+  { evaluated, conditions: caseConditions }: ShownCase,
+  { unknown, meant, areLabelsIrrelevant }: UnknownEnds,
   opposites: OppositeVerdicts,
   cluster: ManifestCluster,
-  condition?: string,
 ): Reason {
   const { asking, egress, ingress, ports } = evaluated
   const [sides, deciding] = [[egress, ingress], findDecidingSides(evaluated)]
@@ -55,7 +69,7 @@ export function describeConnectionVerdict(
       ? deciding.flatMap(side => denialInWords(side, asking, opposites))
       : [allowedInWords(deciding)]
   const open = first.verdict === 'depends' && !isUnread ? deciding.flatMap(({ conditions }) => conditions) : []
-  const conditions = [...(condition ? [condition] : []), ...(open.length > 0 ? [conditionsInWords(open)] : [])]
+  const conditions = [...caseConditions, ...(open.length > 0 ? [conditionsInWords(open)] : [])]
   const assumed = sides.flatMap(side =>
     assumptionsOfSide(side, cluster)
       .filter(assumption => assumption !== 'ipBlock-pod-ip' || !opposites.ipBlocks)
@@ -74,13 +88,8 @@ export function describeConnectionVerdict(
     conditions,
     ...(conditions.length > 0 && !isUnread && { likely: ports ? `${likely} on ${ports.words}` : likely }),
   }
-  const isCertain = sides.every(({ verdict }) => verdict !== 'depends')
-  return withUnknownNames(
-    reason,
-    unknown,
-    meant,
-    isCertain ? `; ${unknown.length > 1 ? 'their' : 'its'} labels do not matter` : '',
-  )
+  const irrelevance = `; ${unknown.length > 1 ? 'their' : 'its'} labels do not matter`
+  return withUnknownNames(reason, unknown, meant, areLabelsIrrelevant ? irrelevance : '')
 }
 
 /** The rules that have passed it on, and those behind which a proxy filters. */
@@ -154,7 +163,7 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection, opposi
   const { rule, ports, peerMatches } = closest.evaluation
   const title = `${capitalize(side)} ${formatNetworkRuleTitle(rule, closest.policy.indexed)}`
   if (peerMatches !== false)
-    return [`${title} ${describePortMismatch(closest.evaluation, asking, 'matches the peer, but ')}`]
+    return [`${title} ${describePortMismatch(closest.evaluation, asking, `${formatPeerMatch(peerMatches)}, but `)}`]
   const near = closest.nearPeer
   const isRepeated = near?.cause.type === 'namespace-labels' && opposites.namespaceLabels !== undefined
   const direction = side === 'egress' ? 'to' : 'from'

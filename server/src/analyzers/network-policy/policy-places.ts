@@ -1,0 +1,53 @@
+import { once } from '../../base/memoize.ts'
+import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { type LabelSelector, type Labels, selectsLabels } from '../../objects/selectors.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { namespaceOfPolicy } from './defaults.ts'
+import { namespacesWithPolicies } from './evaluate/policies.ts'
+import { policyApiOf } from './kinds.ts'
+import type { NetworkPolicy, Peer } from './model.ts'
+
+/** What the policies say about namespaces. It resolves an end that the request gives without a namespace. */
+export interface PolicyPlaces {
+  /** The namespaces that have policies. */
+  namespaces: readonly string[]
+  /** Whether a namespaceSelector selects this namespace by its name. */
+  isSelectedByName(namespace: string): boolean
+  /** The namespaces in which a podSelector asks for these labels. */
+  findNamespacesSelecting(labels: Labels): string[]
+}
+
+/** Reads the policies only if a method is called, because most requests give both namespaces. */
+export function indexPolicyPlaces(
+  objects: readonly KubernetesObject[],
+  read: (object: KubernetesObject) => NetworkPolicy,
+): PolicyPlaces {
+  const getPolicies = once(() => objects.filter(object => policyApiOf(object) === 'kubernetes').map(read))
+  return {
+    namespaces: namespacesWithPolicies(objects).filter(name => !hasPlaceholder(name)),
+    isSelectedByName: namespace =>
+      getPolicies()
+        .flatMap(listPeers)
+        .some(({ namespaceSelector }) => namespaceSelector && listSelectedNames(namespaceSelector).includes(namespace)),
+    findNamespacesSelecting(labels) {
+      const asksForLabels = (selector: LabelSelector) =>
+        selector.matchLabels.size > 0 && selectsLabels(selector, labels)
+      const policies = getPolicies().filter(policy => listLocalPodSelectors(policy).some(asksForLabels))
+      return [...new Set(policies.map(namespaceOfPolicy))].filter(name => !hasPlaceholder(name))
+    },
+  }
+}
+
+const listPeers = ({ ingress, egress }: NetworkPolicy): Peer[] => [...ingress, ...egress].flatMap(rule => rule.peers)
+
+/** The selectors for pods in the policy's own namespace. */
+const listLocalPodSelectors = (policy: NetworkPolicy): LabelSelector[] => [
+  policy.podSelector,
+  ...listPeers(policy).flatMap(({ podSelector, namespaceSelector }) => (namespaceSelector ? [] : (podSelector ?? []))),
+]
+
+function listSelectedNames({ matchLabels, matchExpressions }: LabelSelector): string[] {
+  const listed = matchExpressions.filter(({ key }) => key === NAMESPACE_NAME_LABEL).flatMap(({ values }) => values)
+  return [matchLabels.get(NAMESPACE_NAME_LABEL) ?? [], listed].flat()
+}
