@@ -60,10 +60,7 @@ async function askFromPalette(code: VsCode): Promise<void> {
   await code.input.type('get secrets db -n shop --as alice')
   await eventually(async () => {
     const { rows } = await code.input.read()
-    assert.equal(
-      rows[0],
-      'get secrets db -n shop --as alice ✓ Logged at level Metadata · Rule 3 is the first of 4 that matches',
-    )
+    assert.equal(rows[0], 'get secrets db -n shop --as alice ✓ Logged at level Metadata · Rule 3 is the first match')
   })
   await code.page.keyboard.press('Enter')
   await notesAre(code, [
@@ -78,7 +75,7 @@ async function readAnswer(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.deepEqual(await rows(code), [
       'Logged at level Metadata | get secrets db in shop · alice',
-      'Rule 3 is the first of 4 that matches. | policy.yaml:15',
+      'Rule 3 is the first match. | policy.yaml:15',
       'rule 3 | Metadata',
       '  resources | secrets (core)',
       '  writes | ResponseComplete; no bodies',
@@ -139,7 +136,7 @@ async function askFromLens(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.deepEqual(
       (await code.rules()).filter(({ label }) => label.startsWith('get ')).map(({ label }) => label),
-      ['get pods web-0 in shop · someone', 'get pods/exec web-0 in shop · someone'],
+      ['get pods web-0 in shop as any user', 'get pods/exec web-0 in shop as any user'],
     ),
   )
   await code.screenshot('kubectl')

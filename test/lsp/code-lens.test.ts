@@ -15,7 +15,7 @@ const CASES: [file: ShopFile, title: string, change?: [from: string, to: string]
   ],
   ['audit', 'Show coverage', ['Metadata', '{{ .Values.level }}']],
   ['role', 'Used by 2 bindings, for User jun and ServiceAccount shop/builder'],
-  ['role', 'No binding in these files names it', ['writer', 'other']],
+  ['role', 'No bindings', ['writer', 'other']],
   ['role', 'Show bindings', ['  namespace: shop\n', '']],
   ['people', 'Grants get on pods (core), and 1 more rule'],
   ['account', 'Bound to Role shop/writer'],

@@ -208,7 +208,7 @@ test("the lenses in the user's files count the objects of a downloaded chart", a
     const resolved = await Promise.all(lenses.map(lens => connection.sendRequest(CodeLensResolveRequest.type, lens)))
     return resolved.map(({ command }) => command?.title)
   }
-  const unbound = 'No binding in these files names it'
+  const unbound = 'No bindings'
   assert.deepEqual(await titles(), [unbound, 'Explain match', unbound])
   await download()
   assert.deepEqual(await titles(), ['Bound to Role shop/kiln', 'Explain match', unbound])

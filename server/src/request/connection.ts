@@ -15,13 +15,17 @@ export const ANY_POD = '*'
 
 export const isAnyPod = (end: End): boolean => 'podName' in end && end.podName === ANY_POD
 
+/** Optional words before a port or a protocol: "on port 5432", "over UDP". */
+const PORT_PREFIXES: ReadonlySet<string> = new Set(['on', 'at', 'over', 'port'])
+
 export const isConnectionLine = (words: readonly Word[]): boolean =>
   words.some(({ text, quoted }) => !quoted && ARROWS.has(text))
 
 /**
  * "FROM -> TO [TCP|UDP|SCTP] [PORT]", or the protocol after the port. An end is an address, NAMESPACE/POD,
  * NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods with these
- * labels. A pod, and labels, can be without a namespace. The destination and its port can also be a URL.
+ * labels. The parentheses are optional, and so is the namespace of a pod or of labels. The destination and its port can
+ * also be a URL.
  */
 export function parseConnectionLine(words: readonly Word[]): { requests: [Connection] } | Rejected {
   const [from, arrow, to, ...behind] = words
@@ -35,7 +39,7 @@ export function parseConnectionLine(words: readonly Word[]): { requests: [Connec
   if (toUrl) return 'problem' in toUrl ? toUrl : { requests: [toUrl] }
   const target = parseConnectionEnd(to)
   if ('problem' in target) return target
-  const service = parseProtocolAndPort(behind)
+  const service = parseProtocolAndPort(behind.filter(({ text }) => !PORT_PREFIXES.has(text)))
   if ('problem' in service) return service
   return { requests: [{ from: source, to: target, ...service }] }
 }
@@ -94,7 +98,7 @@ export function parseConnectionEnd(word: Word): End | Rejected {
       ? { ip }
       : requestProblem(offset, `"${text}" is not an IP address. Examples: 10.0.0.7, 2001:db8::7.`)
   }
-  if (/^(?:[^/(]+\/)?\(/.test(text)) return readLabels(text, offset)
+  if (/[(=]/.test(text)) return readLabels(text, offset)
   const named = SERVICE_NAME.exec(text)
   if (named) return { namespace: named[2] ?? '', service: named[1] ?? '' }
   if (isDns1123Subdomain(text)) return { podName: text }
@@ -116,9 +120,12 @@ export function parseConnectionEnd(word: Word): End | Rejected {
 /** web.shop.svc, web.shop.svc.cluster.local */
 const SERVICE_NAME = /^([a-z0-9-]+)\.([a-z0-9-]+)\.svc(?:\.[a-z0-9.-]+)?$/
 
-/** A label key can contain a slash. */
+const LABELS_IN_PARENTHESES = /^(?:([^/]+)\/)?\((.*)\)$/
+/** A label key can contain a slash. Its prefix is a domain with a dot, which a namespace cannot have. */
+const BARE_LABELS = /^(?:([^/.=]+)\/)?(.*)$/
+
 function readLabels(text: string, offset: number): End | Rejected {
-  const [, namespace, inner = ''] = /^(?:([^/]+)\/)?\((.*)\)$/.exec(text) ?? []
+  const [, namespace, inner = ''] = LABELS_IN_PARENTHESES.exec(text) ?? BARE_LABELS.exec(text) ?? []
   const pairs = inner.split(',').map(pair => pair.split('='))
   const sound = pairs.every(pair => pair.length === 2 && isLabelKey(pair[0] ?? '') && isLabelValue(pair[1] ?? ''))
   if (!sound || (namespace !== undefined && !isDns1123Label(namespace))) {

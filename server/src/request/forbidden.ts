@@ -78,7 +78,7 @@ function listIn(rule: string, list: string): string[] {
 }
 
 /** The error of the label-permission webhook, as its code and its article word it. */
-export const LABEL_WEBHOOK = /(?:User\([^()]*\)|Your Roles) don'?t have the permission/
+export const LABEL_WEBHOOK = /(?:User\([^()]*\)|Your roles) don['’]?t have the permission/i
 
 export const NOT_UNDERSTOOD =
   'Whichrule does not understand this error, so it cannot say what rejected the request. To check RBAC, enter the request, such as "create pods -n shop --as alice".'
@@ -129,7 +129,7 @@ const REJECTIONS: readonly [RegExp, string][] = [
     /admission webhook \\*"[^"]*" denied the request/,
     'An admission webhook rejected this request, not RBAC. Its message says why.',
   ],
-  [/is forbidden: /, NOT_UNDERSTOOD],
+  [/is forbidden: |^\s*(?:Error from server\b|[Ee]rror: )/, NOT_UNDERSTOOD],
 ]
 
 /** What an error means that does not name a user and a request; undefined if the text is not such an error. */

@@ -4,6 +4,7 @@ import { findResourceInGroup } from '../kubernetes/resources.ts'
 import { formatConnection } from './connection.ts'
 import { formatMount } from './mount.ts'
 import { ANY_NAMESPACE, normalizeRequest, type RequestAttributes } from './normalize.ts'
+import { DEFAULT_USER } from './user.ts'
 
 /** For a sentence: "get pods/log web-0 in shop by alice (dev)", "get /healthz by system:anonymous". */
 export function formatRequest(request: ApiRequest): string {
@@ -12,12 +13,13 @@ export function formatRequest(request: ApiRequest): string {
   return `${formatVerbAndTarget(attributes)} ${who === undefined ? 'without a user' : `by ${who}`}${formatActing(request)}`
 }
 
-/** For a title: "get pods/log web-0 in shop · alice (dev)", "shop/web → db/postgres TCP 5432". */
+/** For a title: "get pods/log web-0 in shop · alice (dev)", "list pods in shop as any user", "shop/web → db/postgres TCP 5432". */
 export function formatRequestTitle(request: Request): string {
   if ('from' in request) return formatConnection(request)
   if ('volume' in request) return formatMount(request)
   const attributes = normalizeRequest(request)
-  return `${formatVerbAndTarget(attributes)} · ${formatUser(attributes) ?? 'no user'}${formatActing(request)}`
+  const separator = attributes.user === DEFAULT_USER && !request.actingAs ? 'as' : '·'
+  return `${formatVerbAndTarget(attributes)} ${separator} ${formatUser(attributes) ?? 'no user'}${formatActing(request)}`
 }
 
 /** "deployments.apps/scale": plural, group unless it is the core group, subresource. */
@@ -50,5 +52,6 @@ function formatUser({ user, groups }: Pick<RequestAttributes, 'user' | 'groups'>
   if (user === undefined) return undefined
   const implied = impliedGroups(user)
   const explicitGroups = groups.filter(group => !implied.includes(group))
-  return (user || '""') + (explicitGroups.length > 0 ? ` (${explicitGroups.join(', ')})` : '')
+  const name = user === DEFAULT_USER ? 'any user' : user
+  return (name || '""') + (explicitGroups.length > 0 ? ` (${explicitGroups.join(', ')})` : '')
 }

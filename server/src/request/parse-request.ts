@@ -15,6 +15,7 @@ import { ANY_NAMESPACE } from './normalize.ts'
 import { parseObjectError } from './object-error.ts'
 import { isPodError, readPodError } from './pod-errors.ts'
 import { FORMS, requestProblem } from './problem.ts'
+import { rewriteSentence } from './sentences.ts'
 import { createUser, isDefaultUser } from './user.ts'
 import { parseVerbLine } from './verb-line.ts'
 import { splitShellWords, type Word } from './words.ts'
@@ -92,20 +93,25 @@ function parseLine(text: string, files: RequestFiles | undefined, namespace: str
     : parseWords(text, words[0]?.text === '$' ? words.slice(1) : words, files, namespace, version)
 }
 
+const WHO_CAN =
+  'To see who has access, enter the request without "who can" in "Show Who Has Access..." or after "whichrule permissions".'
+
 function parseWords(
   line: string,
-  words: readonly Word[],
+  given: readonly Word[],
   files: RequestFiles | undefined,
   namespace: string,
   version: Minor,
 ): ParsedRequest {
-  const [first] = words
+  const [first] = given
   if (!first) return requestProblem(0, FORMS)
   const ofKubectl = namespace === ANY_NAMESPACE ? (files?.namespace ?? namespace) : namespace
-  if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, ofKubectl, version)
+  if (first.text === 'kubectl') return parseKubectlLine(line, given.slice(1), files, ofKubectl, version)
+  if (/^\s*who can /i.test(line)) return requestProblem(first.offset, WHO_CAN)
+  const words = rewriteSentence(given)
   const ends = splitConnectionWords(words)
   if (isConnectionLine(ends)) return parseConnectionLine(ends)
-  if (first.text === 'mount') return parseMountLine(line, words)
+  if (words[0]?.text === 'mount') return parseMountLine(line, words)
   return withAccount(line, parseVerbLine(line, words, namespace, files?.resource), files, namespace)
 }
 

@@ -1,11 +1,12 @@
 /** Errors about a connection or a mount. Most do not name their pod, so it is looked up in the files. */
 
 import type { ParsedRequest } from '../api/request.ts'
+import { isClientFailure, readClientError } from './client-errors.ts'
 import { connectionToAddress, isLoopbackHost, parseUrlAddress } from './connection.ts'
 import type { FileNetwork, RequestFiles } from './kubectl/objects.ts'
 import { isMountError, readMountError } from './mount-errors.ts'
 import { connectionsToParsedRequest, type DialError, findFailedConnections } from './open-end.ts'
-import { requestProblem } from './problem.ts'
+import { EXAMPLES, requestProblem } from './problem.ts'
 
 /** Go's url.Error, and its net.OpError. Quotes can be escaped, or lost in a shell. */
 const URL_ERROR =
@@ -20,8 +21,12 @@ const REFUSED = /\bThe connection to the server ([\w.-]{1,253}:\d+) was refused/
 const OF_KUBELET = /\b(?:Liveness|Readiness|Startup) probe (?:failed|errored)|\bFailed to pull image\b|\bErrImagePull\b/
 const WEBHOOK = /\bfailed ?calling ?webhook.{0,500}?(https:\/\/[^\s"\\]+)/
 
+const NAME_BOTH_ENDS = `This error names neither end of the connection. Enter both, such as "${EXAMPLES.connection}".`
+
 export const isPodError = (text: string): boolean =>
-  isMountError(text) || [URL_ERROR, DIAL, LOOKUP, REFUSED].some(pattern => pattern.test(text))
+  isMountError(text) ||
+  [URL_ERROR, DIAL, LOOKUP, REFUSED].some(pattern => pattern.test(text)) ||
+  readClientError(text) !== undefined
 
 /** undefined if the text is not such an error. `namespace` is that of workloads without one. */
 export function readPodError(
@@ -32,8 +37,8 @@ export function readPodError(
   if (isMountError(text)) return readMountError(text, files, namespace)
   const webhook = parseUrlAddress(WEBHOOK.exec(text)?.[1])
   if (webhook) return connectionsToParsedRequest([connectionToAddress(webhook, { podName: 'kube-apiserver' }, 0)])
-  const error = readDialError(text)
-  if (!error) return undefined
+  const error = readDialError(text) ?? readClientError(text)
+  if (!error) return isClientFailure(text) ? requestProblem(0, whyNotByPolicy(text) ?? NAME_BOTH_ENDS) : undefined
   const otherCause = whyNotByPolicy(text)
   if (otherCause !== undefined) return requestProblem(0, otherCause)
   return findFailedConnections(error, files?.network?.(namespace) ?? NO_NETWORK, files?.pods?.(namespace) ?? [])

@@ -4,6 +4,7 @@ import { findResourceInGroup } from '../kubernetes/resources.ts'
 import { formatResource } from './format-request.ts'
 import { normalizeRequest, type RequestAttributes, toAuthorizationAttributes } from './normalize.ts'
 import { parseRequest } from './parse-request.ts'
+import { DEFAULT_USER } from './user.ts'
 import { quoteShellWord } from './words.ts'
 
 /**
@@ -57,7 +58,7 @@ function verbLine(attributes: RequestAttributes, labels: ApiRequest['labels'] = 
   const itself = apiGroup === '' && resource === 'namespaces'
   const everywhere = known?.namespaced === false ? [] : ['-A']
   const place: string[] = itself ? [] : namespace === '' ? everywhere : ['-n', quoteShellWord(namespace)]
-  const who = user === undefined ? ['nobody'] : [quoteShellWord(user)]
+  const who = isAnyUser(attributes) ? [] : ['--as', formatUserWord(user)]
   const ownGroups = hasImpliedGroups(attributes)
     ? []
     : namedGroups(attributes).flatMap(group => ['--as-group', quoteShellWord(group)])
@@ -66,8 +67,14 @@ function verbLine(attributes: RequestAttributes, labels: ApiRequest['labels'] = 
     .map(pair => pair.join('='))
     .join(',')
   if (selector !== '') place.push('-l', quoteShellWord(selector))
-  return [verb, quoteShellWord(formatResource(attributes)), ...named, ...place, '--as', ...who, ...ownGroups].join(' ')
+  return [verb, quoteShellWord(formatResource(attributes)), ...named, ...place, ...who, ...ownGroups].join(' ')
 }
+
+/** Whether a line without a user means the same. */
+const isAnyUser = (attributes: RequestAttributes): boolean =>
+  attributes.user === DEFAULT_USER && hasImpliedGroups(attributes)
+
+const formatUserWord = (user: string | undefined): string => (user === undefined ? 'nobody' : quoteShellWord(user))
 
 const METHODS: ReadonlyMap<string, string> = new Map([
   ['get', 'GET'],
@@ -93,8 +100,8 @@ function httpLine(attributes: RequestAttributes): string | undefined {
       : []),
   ]
   const query = options.length > 0 ? `?${options.join('&')}` : ''
-  const who = user === undefined ? 'nobody' : quoteShellWord(user)
-  return [method, url + query, 'as', who, ...(user === undefined ? [] : groupWords(attributes))].join(' ')
+  const who = isAnyUser(attributes) ? [] : ['as', formatUserWord(user)]
+  return [method, url + query, ...who, ...(user === undefined ? [] : groupWords(attributes))].join(' ')
 }
 
 /** undefined for half a surrogate pair, which URLs cannot contain. */

@@ -6,7 +6,7 @@ import {
   suggestResources,
 } from '../kubernetes/resources.ts'
 import { type Minor, NEWEST } from '../kubernetes/version.ts'
-import { findVirtualResource } from '../kubernetes/well-known.ts'
+import { findVirtualResource, virtualResources } from '../kubernetes/well-known.ts'
 
 /** The resource that a word of a request line names, as in a URL. */
 export interface NamedTarget {
@@ -40,8 +40,9 @@ export function resolveResourceName(word: string, find?: FindResource): NamedTar
     known?.origin === 'kube-apiserver' && (find?.version === undefined || isServedAt(known, find.version))
   const inFiles = isBuiltIn ? undefined : find?.(name, dot < 0 ? undefined : group)
   if (inFiles) return { ...inFiles, known: findResourceInGroup(inFiles.apiGroup, inFiles.resource) }
-  return isVirtualResource(group, name) && (!known || known.origin === 'crd')
-    ? { apiGroup: group, resource: name, namespaced: false, known: undefined }
+  const virtualGroup = dot < 0 && !known ? groupOfVirtualResource(name) : group
+  return isVirtualResource(virtualGroup, name) && (!known || known.origin === 'crd')
+    ? { apiGroup: virtualGroup, resource: name, namespaced: false, known: undefined }
     : { ...namedTarget(known, group, name), ...(!known && dot < 0 && name !== '*' && { isUnknown: true }) }
 }
 
@@ -64,6 +65,10 @@ export const describeUngroupedResource = (word: string): string =>
 export const isVirtualResource = (group: string, name: string): boolean =>
   name !== 'serviceaccounts' &&
   (findVirtualResource(group, name) ?? findVirtualResource(group, `${name}/`)) !== undefined
+
+/** The API group of a virtual resource such as signers; "" if there is none. */
+const groupOfVirtualResource = (name: string): string =>
+  virtualResources.find(({ resource }) => resource.split('/')[0] === name)?.group ?? ''
 
 /** The resource of a kind; for unknown groups, the most likely plural. */
 export const resourceOfKind = (group: string, kind: string): NamedTarget =>

@@ -1,7 +1,8 @@
 import type { ParsedRequest } from '../api/request.ts'
 import { parseLabelSelector } from '../kubernetes/label-selector.ts'
 import { findNearestWord } from '../kubernetes/nearest.ts'
-import { resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
+import { isBuiltInGroup } from '../kubernetes/resources.ts'
+import { findVirtualResource, resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
 import { type Arguments, flagValue, isBooleanFlagOn, parseFlags, parseFlagTable } from './flags.ts'
 import { toAccessReviewRequest } from './normalize.ts'
 import { EXAMPLES, FORMS, type Rejected, requestProblem } from './problem.ts'
@@ -20,7 +21,7 @@ const FLAGS = parseFlagTable(`
   -n --namespace NAME, -A --all-namespaces, --as USER, --as-group GROUP, --subresource NAME, -l --selector LABELS`)
 
 /** The verbs that a line can start with; connections are get or create. "*" is for roles that allow every verb. */
-const LINE_VERBS: ReadonlySet<string> = new Set([
+export const LINE_VERBS: ReadonlySet<string> = new Set([
   ...resourceVerbs,
   ...specialVerbs.map(({ verb }) => verb).filter(verb => !verb.includes('<')),
   '*',
@@ -82,7 +83,7 @@ export function parseCanI(
 /** kubectl reads "pods/log" as a pod named log, and has --subresource (pkg/cmd/auth/cani.go). */
 function withoutSubresource(resource: Word, objects: Word[], find: FindResource | undefined): Word[] {
   const [type = '', name = ''] = resource.text.split('/')
-  if (!isKnownSubresource(resolveResourceName(type, find), name)) return objects
+  if (!isKnownSubresource(resolveResourceName(type, find), name, find)) return objects
   return [{ ...resource, text: type }, { ...resource, text: name }, ...objects.slice(1)]
 }
 
@@ -161,21 +162,27 @@ function readRequestedObject(args: Arguments, find: FindResource | undefined): R
   const text = first?.text ?? ''
   const slash = text.indexOf('/')
   const head = slash < 0 ? text : text.slice(0, slash)
-  const target = resolveResourceName(head, find)
   const tail = slash < 0 ? '' : text.slice(slash + 1)
+  const target = resolveParentResource(head, tail, find)
   const suggestion = target.known ? undefined : correctGroupFirstResource(head, tail)
   if (first && suggestion)
     return requestProblem(first.offset, `"${text}" is not a resource. Did you mean "${suggestion}"?`)
   if (first && target.isUnknown) return requestProblem(first.offset, describeUngroupedResource(head))
   const flag = flagValue(args, '--subresource')
-  const isSubresource = flag === undefined && (second !== undefined || isKnownSubresource(target, tail))
+  const isSubresource = flag === undefined && (second !== undefined || isKnownSubresource(target, tail, find))
   const subresource = flag ?? (isSubresource ? tail : '')
   const name = second?.text ?? (isSubresource ? '' : tail)
-  const odd = [isVirtualResource(target.apiGroup, target.resource) ? '' : name, subresource].find(part =>
-    part.includes('/'),
-  )
+  const canHaveSlash = isVirtualResource(target.apiGroup, target.resource)
+  const odd = canHaveSlash ? undefined : [name, subresource].find(part => part.includes('/'))
   if (odd !== undefined) return requestProblem((second ?? first)?.offset ?? 0, slashMessage(odd, target))
   return { ...target, subresource, name }
+}
+
+/** Resolves the word before the slash. A role can name a subresource without its resource, and then has the API group. */
+function resolveParentResource(word: string, tail: string, find: FindResource | undefined): NamedTarget {
+  const target = resolveResourceName(word, find)
+  const inRole = target.isUnknown && tail !== '' ? find?.(`${word}/${tail}`) : undefined
+  return inRole ? resolveResourceName(`${word}.${inRole.apiGroup}`, find) : target
 }
 
 /** "pods/log/web-0" must be "pods/log web-0". */
@@ -186,13 +193,19 @@ function slashMessage(text: string, { known, resource }: NamedTarget): string {
   return `"${text}" is not a valid name, because it contains "/". ${hint}`
 }
 
+/** In this API group, the name of a metric is the subresource. */
+const CUSTOM_METRICS = 'custom.metrics.k8s.io'
+
 /**
- * Tells a subresource ("pods/log") from the name of an object ("deploy/web"). No resource serves "finalizers", but
- * kube-apiserver authorizes it for the owner of any object.
+ * Tells a subresource ("pods/log") from the name of an object ("deploy/web"). Discovery does not list all subresources
+ * that RBAC checks: some are virtual ("nodes/metrics"), and those of extensions are only known from the roles in the files.
  */
-function isKnownSubresource({ known }: NamedTarget, tail: string): boolean {
-  if (tail === 'finalizers') return true
-  return known ? known.subresources.has(tail) : tail === 'status' || tail === 'scale'
+function isKnownSubresource({ apiGroup, resource, known }: NamedTarget, tail: string, find?: FindResource): boolean {
+  if (tail === '') return false
+  const path = `${resource}/${tail}`
+  const isServed = known ? known.subresources.has(tail) : tail === 'status' || tail === 'scale'
+  if (isServed || apiGroup === CUSTOM_METRICS || findVirtualResource(apiGroup, path)) return true
+  return !isBuiltInGroup(apiGroup) && find?.(path)?.apiGroup === apiGroup
 }
 
 function targetNamespace(verb: string, target: RequestedObject, args: Arguments, place: string): string {

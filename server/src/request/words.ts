@@ -45,7 +45,7 @@ function readWord(line: string, offset: number): { word: Word; end: number } | R
   let at = offset
   while (at < line.length && !isSpaceInLine(line[at])) {
     const char = line[at] ?? ''
-    if (char === "'" || char === '"') {
+    if (char === '"' || (char === "'" && !isApostrophe(line, at))) {
       const read = readQuoted(line, at, char)
       if (!read) return requestProblem(at, `The quote ${char} is not closed.`)
       text += read.text
@@ -63,6 +63,12 @@ function readWord(line: string, offset: number): { word: Word; end: number } | R
     }
   }
   return { word: { text, offset, quoted }, end: at }
+}
+
+/** Whether the ' at this offset belongs to an English word, as in "don't" or "users'", and so opens no quote. */
+function isApostrophe(line: string, at: number): boolean {
+  if (!/\p{L}/u.test(line[at - 1] ?? '')) return false
+  return /^'(?:[dmst]|ll|re|ve)(?:[\s.,:;)]|$)/.test(line.slice(at, at + 4)) || !line.includes("'", at + 1)
 }
 
 /** In double quotes, a backslash escapes itself and the quote. */

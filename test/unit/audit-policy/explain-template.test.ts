@@ -35,7 +35,7 @@ interface Case {
   results: string[]
 }
 
-const METADATA = 'Logged at level Metadata: Rule 2 is the first of 2 that matches'
+const METADATA = 'Logged at level Metadata: Rule 2 is the first match'
 const DEPENDS = 'Depends: Rule 1 may match, depending on template values. Otherwise rule 2 matches, with level Metadata'
 
 const cases: Case[] = [
@@ -48,7 +48,7 @@ const cases: Case[] = [
   {
     what: 'a rule matches by what stands beside a hole',
     policy: { rules: [{ users: [PLACEHOLDER, 'alice'] }, {}] },
-    verdict: 'Logged at level Metadata: Rule 1 is the first of 2 that matches',
+    verdict: 'Logged at level Metadata: Rule 1 is the first match',
     results: ['match', 'not-reached'],
   },
   {

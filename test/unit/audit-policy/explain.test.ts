@@ -61,7 +61,7 @@ const cases: Case[] = [
   {
     what: 'the rule for pods does not include their logs, the one for pods/log does',
     request: { ...alice, verb: 'get', resource: 'pods', subresource: 'log', name: 'web-0', namespace: 'shop' },
-    verdict: 'Logged at level Metadata: Rule 5 is the first of 9 that matches',
+    verdict: 'Logged at level Metadata: Rule 5 is the first match',
     writes: 'ResponseStarted, ResponseComplete; no bodies',
     trace: [
       '✗ rule 1: users: only for system:kube-proxy @ rules[0].users',
@@ -77,7 +77,7 @@ const cases: Case[] = [
   {
     what: 'the verbs alone keep a rule from matching',
     request: { ...alice, verb: 'list', resource: 'endpoints', namespace: 'shop' },
-    verdict: 'Logged at level Metadata: Rule 8 is the first of 9 that matches',
+    verdict: 'Logged at level Metadata: Rule 8 is the first match',
     writes: 'ResponseComplete; no bodies',
     trace: [
       '✗ rule 7: verbs: list is not among create, update and 4 more (near miss) @ rules[6].verbs',
@@ -91,7 +91,7 @@ const cases: Case[] = [
   {
     what: 'a body is named with the event that holds it',
     request: { ...bob, verb: 'create', resource: 'services', namespace: 'shop' },
-    verdict: 'Logged at level Request: Rule 7 is the first of 9 that matches',
+    verdict: 'Logged at level Request: Rule 7 is the first match',
     writes: 'ResponseComplete; request body in ResponseComplete if it succeeds',
     trace: [
       '✗ rule 6: resources: services is not among secrets, configmaps @ rules[5].resources[0].resources',
@@ -103,7 +103,7 @@ const cases: Case[] = [
   {
     what: 'both bodies are named together',
     request: { ...bob, verb: 'update', resource: 'pods', namespace: 'shop', name: 'web-0' },
-    verdict: 'Logged at level RequestResponse: Rule 4 is the first of 9 that matches',
+    verdict: 'Logged at level RequestResponse: Rule 4 is the first match',
     writes: 'ResponseComplete; request and response bodies in ResponseComplete if it succeeds',
     trace: ['✓ rule 4: RequestResponse @ rules[3]'],
   },
@@ -120,7 +120,7 @@ const cases: Case[] = [
   {
     what: 'a name that matches is shown',
     request: { ...bob, verb: 'get', resource: 'secrets', namespace: 'shop', name: 'b' },
-    verdict: 'Logged at level Metadata: Rule 6 is the first of 9 that matches',
+    verdict: 'Logged at level Metadata: Rule 6 is the first match',
     writes: 'ResponseComplete; no bodies',
     trace: ['  ✓ resources: secrets (core) named b @ rules[5].resources[0].resources[0]'],
   },
@@ -158,7 +158,7 @@ const cases: Case[] = [
     what: 'a level of None is said to log nothing, and a missing user is told',
     request: 'GET /apis',
     verdict:
-      'Not logged: Rule 2 is the first of 9 that matches, and it has level None. No user was given, so this is the answer for any user in system:authenticated',
+      'Not logged: Rule 2 is the first match, and it has level None. No user was given, so this is the answer for any user in system:authenticated',
     trace: [
       '✓ rule 2: None @ rules[1]',
       '  ✓ userGroups: system:authenticated @ rules[1].userGroups[0]',
@@ -170,7 +170,7 @@ const cases: Case[] = [
     what: 'after a failed authentication rules for users never match',
     request: { user: null, verb: 'get', path: '/healthz' },
     verdict:
-      'Logged at level RequestResponse: Rule 9 is the first of 9 that matches. Authentication failed: there is no user, and rules with users or userGroups never match',
+      'Logged at level RequestResponse: Rule 9 is the first match. Authentication failed: there is no user, and rules with users or userGroups never match',
     writes: 'ResponseStarted; response body in ResponseStarted',
     trace: [
       '✗ rule 1: users: authentication failed, so there is no user @ rules[0].users',

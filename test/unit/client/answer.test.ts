@@ -50,7 +50,7 @@ const causesOf = (explained: Explained) =>
   verdictOf(explained).causes.map(({ sentence, place }) => [sentence, place?.name])
 
 test('the cause has its line, and the rules start with the one that decides', () => {
-  assert.deepEqual(causesOf(asked('request')), [['Rule 2 is the first of 3 that matches.', 'my policy.yaml:7']])
+  assert.deepEqual(causesOf(asked('request')), [['Rule 2 is the first match.', 'my policy.yaml:7']])
   assert.deepEqual(lines(verdictOf(asked('request')).rows), [
     'v match rule 2: Metadata',
     '    match verbs: get',

@@ -113,7 +113,7 @@ const offers: Case[] = [
   {
     it: 'requests behind a comment that asks',
     text: `# explain: |\n${role('{apiGroups: [""], resources: [pods], verbs: [get]}')}`,
-    labels: ['get pods example -n shop --as someone'],
+    labels: ['get pods example -n shop'],
     first: true,
   },
 ]

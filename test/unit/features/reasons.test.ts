@@ -115,7 +115,11 @@ test.each([
   const role = `${RBAC}\nkind: ClusterRole\nmetadata: {name: reader}\nrules: [{${lists}}]`
   const { reason, trace } = answerWith('list pods -n shop --as shop/web', role, binding('RoleBinding', 'reader', 'web'))
   const step = allSteps(trace).find(({ label }) => label === 'rule 1')
-  assert.deepEqual([trace[0]?.brief, step?.brief, step?.near], ['no rule allows it', brief, near])
+  assert.deepEqual(
+    [trace[0]?.brief, step?.brief, step?.near],
+    [near ? 'rule 1 of the role does not match' : 'no rule allows it', brief, near],
+  )
+  assert.equal(trace[0]?.steps?.at(-1)?.role, near ? 'group' : 'policy')
   assert.doesNotMatch(reason, /lacks ""/)
 })
 

@@ -183,7 +183,10 @@ describe('In roles and bindings', () => {
     const { object, analyzer } = first
     assert.deepEqual(
       analyzer.editing.examples(object, context).map(request => 'verb' in request && formatRequestLine(request)),
-      ['get pods example -n shop --as system:serviceaccount:shop:web'],
+      [
+        'get pods example -n shop --as system:serviceaccount:shop:web',
+        'get controllerrevisions.apps example -n shop --as system:serviceaccount:shop:web',
+      ],
     )
   })
 })

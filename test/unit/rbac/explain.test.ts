@@ -76,7 +76,7 @@ const cases: { says: string; documents: string[]; request: ApiRequest; verdict: 
     says: 'that no binding grants the role',
     documents: [reader],
     request: pods('get'),
-    verdict: 'Denied: Role shop/reader allows it, but no binding grants this role',
+    verdict: 'Denied: Role shop/reader has no binding. Once it is bound, rule 1 allows it',
   },
   {
     says: 'that nothing is for the user at all',
@@ -89,14 +89,14 @@ const cases: { says: string; documents: string[]; request: ApiRequest; verdict: 
     documents: [binding('RoleBinding', 'b', 'ClusterRole reader', ALICE), reader],
     request: pods('get'),
     verdict:
-      'Depends: RoleBinding shop/b grants ClusterRole reader, which is not in these files (Role shop/reader is). Otherwise it is denied: Role shop/reader allows it, but no binding grants this role',
+      'Depends: RoleBinding shop/b grants ClusterRole reader, which is not in these files (Role shop/reader is). Otherwise it is denied: Role shop/reader has no binding. Once it is bound, rule 1 allows it',
   },
   {
     says: 'that a template decides which role is granted',
     documents: [reader, binding('RoleBinding', 'b', '{{.Values.kind}} reader', ALICE)],
     request: pods('get'),
     verdict:
-      'Depends: RoleBinding shop/b grants a role, which is not named in these files. Otherwise it is denied: Role shop/reader allows it, but no binding grants this role',
+      'Depends: RoleBinding shop/b grants a role, which is not named in these files. Otherwise it is denied: Role shop/reader has no binding. Once it is bound, rule 1 allows it',
   },
   {
     says: 'what a default role of the cluster does not allow',

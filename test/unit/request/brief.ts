@@ -3,7 +3,7 @@ import { formatRequest } from '../../../server/src/request/format-request.ts'
 import type { RequestFiles } from '../../../server/src/request/kubectl/objects.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 
-/** What a text is read as: one line a request (the user "someone" left out), or "offset: message". */
+/** What a text is read as: one line a request (without "by any user"), or "offset: message". */
 export function brief(text: string, files?: RequestFiles): string[] {
   const parsed = parseRequest(text, files)
   if ('problem' in parsed) return [`${parsed.problem.offset}: ${parsed.problem.message}`]
@@ -11,4 +11,4 @@ export function brief(text: string, files?: RequestFiles): string[] {
 }
 
 const briefRequest = (request: Request): string =>
-  'verb' in request ? formatRequest(request).replace(/ by someone$/, '') : JSON.stringify(request)
+  'verb' in request ? formatRequest(request).replace(/ by any user$/, '') : JSON.stringify(request)

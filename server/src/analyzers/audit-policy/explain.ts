@@ -114,11 +114,11 @@ function reasonOf(decision: PolicyDecision): Reason {
   }
 }
 
-/** "Rule 6 is the first of 9 that matches" */
+/** "Rule 6 is the first match" */
 function decided({ policy, rule, outcome }: PolicyDecision): string {
   if (rule === undefined) return 'No rule matches'
   const count = policy.rules.length
-  const first = count === 1 ? 'The only rule matches' : `Rule ${rule.index + 1} is the first of ${count} that matches`
+  const first = count === 1 ? 'The only rule matches' : `Rule ${rule.index + 1} is the first match`
   if (outcome.level === 'None') return `${first}, and it has ${levelInWords(rule)}`
   if ([...policy.omitStages, ...rule.omitStages].some(hasPlaceholder))
     return `${first}, and its stages depend on template values`

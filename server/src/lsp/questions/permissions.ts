@@ -6,8 +6,8 @@ import { listRequestNames } from '../../features/editor/questions/names.ts'
 import { listHolders, listPermissions } from '../../features/query/permissions.ts'
 import { parseServiceAccountUser } from '../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { formatRequestTitle } from '../../request/format-request.ts'
-import { ANY_NAMESPACE } from '../../request/normalize.ts'
+import { formatVerbAndTarget } from '../../request/format-request.ts'
+import { ANY_NAMESPACE, normalizeRequest } from '../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
 import { deploymentWithNames } from '../../workspace/choice/open-deployment.ts'
@@ -63,7 +63,7 @@ function* answerHolders(context: QueryContext, text: OpenText, params: unknown):
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
   const holders = yield* listHolders(request, context.snapshot, toQueryOptions(text, context))
-  return { request, title: formatRequestTitle(request), ...limitHolders(holders) }
+  return { request, title: formatVerbAndTarget(normalizeRequest(request)), ...limitHolders(holders) }
 }
 
 /**

@@ -175,18 +175,18 @@ describe('the completion of a label permission', () => {
 test('the example request of a role writes a bucket that its annotation allows', () => {
   const text = role(`'{"ipsec*": ["team-*"]}'`).replace('[create', '[get, create')
   const [example] = listRequestExamples(parseStream(text).documents.flatMap(one => supportedObjects('role.yaml', one)))
-  assert.match(example ?? '', /^create ipsecsites\S+ -n edge -l sdewan-bucket-type=team-example --as /)
+  assert.match(example ?? '', /^create ipsecsites\S+ -n edge -l sdewan-bucket-type=team-example$/)
 })
 
 for (const rule of [
   '{apiGroups: [batch.sdewan.akraino.org], resources: [mwan3policies, mwan3rules], verbs: [get, create]}',
   '{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}',
 ]) {
-  test(`the first example has a bucket for the rule ${rule}`, () => {
+  test(`the example has a bucket for the rule ${rule}`, () => {
     const [header] = role(`'{"mwan3rules": ["team"]}'`).split('rules:\n')
     const text = `${header}rules: [{apiGroups: [""], resources: [pods], verbs: [get]}, ${rule}]\n`
     const objects = parseStream(text).documents.flatMap(document => supportedObjects('role.yaml', document))
-    assert.match(listRequestExamples(objects)[0] ?? '', /^create mwan3rules\S+ -n edge -l sdewan-bucket-type=team /)
+    assert.match(listRequestExamples(objects)[1] ?? '', /^create mwan3rules\S+ -n edge -l sdewan-bucket-type=team$/)
   })
 }
 

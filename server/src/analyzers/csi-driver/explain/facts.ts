@@ -39,6 +39,8 @@ export interface VolumeFacts {
   handle: string | undefined
   /** "" if there is none. */
   fsType: string
+  /** `fsType` is the default of the driver's external-provisioner, which is in the files. */
+  hasProvisionerFsType?: true
   accessModes: readonly string[]
   isBlock: boolean
   readOnly: boolean

@@ -22,8 +22,10 @@ export type FsGroupReason =
   | 'read-only'
   | 'policy-file'
   | 'no-fs-type'
+  | 'no-default-fs-type'
   | 'inline'
   | 'once'
+  | 'default-fs-type'
   | 'not-once'
 
 /** In this version and later, ReadWriteOncePod counts as ReadWriteOnce. */
@@ -45,16 +47,17 @@ export function resolveFsGroup(driver: StoredDriver | undefined, facts: MountFac
 
 const CERTAIN = { unlessDriver: false, unlessFsType: false }
 
-const DOES: ReadonlySet<FsGroupReason> = new Set(['policy-file', 'inline', 'once'])
+const DOES: ReadonlySet<FsGroupReason> = new Set(['policy-file', 'inline', 'once', 'default-fs-type'])
 
 function byPolicy(policy: string, facts: MountFacts): FsGroupReason {
   const { volume } = facts
   if (policy === 'None') return 'policy-none'
   if (volume.readOnly) return 'read-only'
   if (policy === 'File') return 'policy-file'
-  if (volume.fsType === '') return 'no-fs-type'
+  if (volume.fsType === '') return volume.hasProvisionerFsType ? 'no-default-fs-type' : 'no-fs-type'
   if (volume.inline) return 'inline'
-  return isOnce(facts) ? 'once' : 'not-once'
+  if (!isOnce(facts)) return 'not-once'
+  return volume.hasProvisionerFsType ? 'default-fs-type' : 'once'
 }
 
 const isOnce = ({ volume: { accessModes }, versions }: MountFacts): boolean =>

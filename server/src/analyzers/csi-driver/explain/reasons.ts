@@ -9,6 +9,10 @@ const FS_GROUP: Readonly<Record<FsGroupReason, string>> = {
   'read-only': 'the volume is read-only',
   'policy-file': 'fsGroupPolicy is File, so fsType and access modes do not matter',
   'no-fs-type': 'fsGroupPolicy ReadWriteOnceWithFSType, but the volume has no fsType',
+  'no-default-fs-type':
+    'fsGroupPolicy ReadWriteOnceWithFSType, but the class has no fsType and the external-provisioner has no --default-fstype',
+  'default-fs-type':
+    "fsGroupPolicy ReadWriteOnceWithFSType: the volume has the external-provisioner's default fsType and ReadWriteOnce",
   inline: 'fsGroupPolicy ReadWriteOnceWithFSType: an inline volume with an fsType counts as ReadWriteOnce',
   once: 'fsGroupPolicy ReadWriteOnceWithFSType: the volume has an fsType and ReadWriteOnce',
   'not-once': 'fsGroupPolicy ReadWriteOnceWithFSType, but the volume is not ReadWriteOnce',

@@ -1,9 +1,11 @@
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { type ClaimedVolume, claimNameOfVolume, findClassOfClaim } from '../../../cluster/pod-claims.ts'
 import type { ClaimSpec, PersistentVolume, Storage, StorageClass } from '../../../cluster/storage.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import type { SourceWords } from '../../source-words.ts'
+import { findDefaultFsType } from '../cluster/default-fs-type.ts'
 import type { PlacedAt, Unresolved, VolumeFacts } from './facts.ts'
 
 /** A PVC-backed volume: the PersistentVolume bound to the claim, or what its class creates. `at`: in the pod. */
@@ -11,8 +13,9 @@ export function resolveClaimedVolume(
   volume: ClaimedVolume,
   pod: { namespace: string; name: string },
   at: PlacedAt,
-  storage: Storage,
+  cluster: ManifestCluster,
 ): VolumeFacts | Unresolved {
+  const { storage } = cluster
   const name = claimNameOfVolume(volume, pod.name)
   const claim = `${pod.namespace}/${name}`
   const written = storage.claims.find(
@@ -39,7 +42,13 @@ export function resolveClaimedVolume(
       missing: `the PersistentVolume or StorageClass of ${quoteIfNeeded(claim)}`,
       at: claimAt,
     }
-  return madeFacts(volume, spec, storageClass)
+  return withDefaultFsType(madeFacts(volume, spec, storageClass), cluster)
+}
+
+/** The external-provisioner sets its default fsType on a file system volume whose class has none. */
+function withDefaultFsType(volume: VolumeFacts, cluster: ManifestCluster): VolumeFacts {
+  const fsType = volume.fsType === '' && !volume.isBlock ? findDefaultFsType(volume.driver, cluster) : undefined
+  return fsType === undefined ? volume : { ...volume, fsType, hasProvisionerFsType: true }
 }
 
 function boundFacts({ name, readOnly }: ClaimedVolume, bound: PersistentVolume): VolumeFacts | Unresolved {

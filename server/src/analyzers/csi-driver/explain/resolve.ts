@@ -103,7 +103,7 @@ function volumeFacts(
       at,
     }
   }
-  return resolveClaimedVolume(volume, pod, at, cluster.storage)
+  return resolveClaimedVolume(volume, pod, at, cluster)
 }
 
 const inlineFacts = (volume: Extract<PodVolume, { source: 'csi' }>, at: PlacedAt): VolumeFacts => ({

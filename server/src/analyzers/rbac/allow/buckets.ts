@@ -21,7 +21,7 @@ export function findMissingBuckets(
   context: CheckContext,
 ) {
   const guarded = objects.filter(object => isGuardedObject(object, context.bucketPermission))
-  const evaluate = createBucketEvaluator(index, guarded, context)
+  const { evaluate } = createBucketEvaluator(index, guarded, context)
   return requests.flatMap(request => {
     const sent = toAuthorizationAttributes(request)
     const write = evaluate({ ...request, user: sent.user ?? null, groups: [...sent.groups] }, true)?.denied

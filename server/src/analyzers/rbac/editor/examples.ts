@@ -2,9 +2,10 @@ import type { ApiRequest } from '../../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
-import { findResourceInGroup } from '../../../kubernetes/resources.ts'
+import { findResourceInGroup, resourcesInGroup } from '../../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { defaultUser } from '../../../request/user.ts'
+import { resolveResourceName } from '../../../request/resource-words.ts'
+import { DEFAULT_USER, defaultUser } from '../../../request/user.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import { namespaceOfRbacObject, userOfAccountSubject } from '../defaults.ts'
@@ -35,7 +36,10 @@ export function listRbacExampleRequests(object: KubernetesObject, context: Check
     const entries = readBucketAnnotation(object, names.annotation)?.entries ?? []
     const guardedWrites = rules.flatMap(rule => narrowToGuardedWrite(rule, entries, names) ?? [])
     const otherRules = rules.filter(rule => narrowToGuardedWrite(rule, entries, names) === undefined)
-    const asked = [...guardedWrites, ...otherRules]
+    // An unbound role is still being written, so its examples keep the order of its rules.
+    const asked = binding
+      ? [...guardedWrites, ...otherRules]
+      : rules.map(rule => narrowToGuardedWrite(rule, entries, names) ?? rule)
     return requestsFor(asked, who, binding?.namespace || placed.namespace).map(request =>
       withBucket(request, entries, names),
     )
@@ -78,29 +82,59 @@ function withBucket(request: ApiRequest, entries: readonly BucketEntry[], names:
   return { ...request, labels: { [names.label]: bucket } }
 }
 
-/** undefined if a pattern or a template leaves the requested object open. */
+const NAMELESS_VERBS: readonly string[] = ['list', 'watch', 'create', 'deletecollection']
+
+/** A request that the rule matches; undefined if a template leaves the requested object open. */
 function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiRequest | undefined {
-  const verb = rule.verbs.find(isPlain) ?? (rule.verbs.includes('*') ? 'get' : undefined)
+  const verb = chooseVerb(rule)
   if (verb === undefined) return undefined
-  const url = rule.nonResourceURLs.find(isPlain)
-  if (url !== undefined) return { ...who, verb, path: url }
-  const group = rule.apiGroups.find(isPlain)
-  const full = rule.resources.find(isPlain)
-  if (group === undefined || full === undefined) return undefined
-  const [resource = '', subresource] = full.split('/')
-  const isNamespaced = findResourceInGroup(group, resource)?.namespaced ?? true
+  const path = chooseUrl(rule)
+  if (path !== undefined) return { ...who, verb, path }
+  const target = chooseResource(rule)
   const [resourceName] = rule.resourceNames
-  if (hasPlaceholder(resourceName ?? '')) return undefined
-  const isNameless = ['list', 'watch', 'create', 'deletecollection'].includes(verb) && subresource === undefined
+  if (!target || hasPlaceholder(resourceName ?? '')) return undefined
+  const [resource = '', subresource] = target.resource.split('/')
+  const isNamespaced = findResourceInGroup(target.group, resource)?.namespaced ?? true
+  const isNameless = NAMELESS_VERBS.includes(verb) && subresource === undefined
   const name = resourceName ?? (isNameless ? undefined : 'example')
   return {
     ...who,
     verb,
-    apiGroup: group,
+    apiGroup: target.group,
     resource,
     ...(subresource !== undefined && { subresource }),
     ...(isNamespaced && { namespace: isDns1123Label(namespace) ? namespace : 'default' }),
     ...(name !== undefined && { name }),
+  }
+}
+
+/** A rule with resourceNames only matches requests that have a name. */
+function chooseVerb({ verbs, resourceNames }: PolicyRule): string | undefined {
+  const candidates = [...verbs.filter(isPlain), ...(verbs.includes('*') ? ['get'] : [])]
+  const withName = resourceNames.length > 0 ? candidates.find(verb => !NAMELESS_VERBS.includes(verb)) : undefined
+  return withName ?? candidates[0]
+}
+
+function chooseUrl({ nonResourceURLs }: PolicyRule): string | undefined {
+  const expanded = nonResourceURLs.map(url => (url === '*' ? '/metrics' : url.replace(/\*$/, 'example')))
+  return nonResourceURLs.find(isPlain) ?? expanded.find(isPlain)
+}
+
+/** Replaces a wildcard with a known resource or API group that the rule covers. */
+function chooseResource({ apiGroups, resources }: PolicyRule): { group: string; resource: string } | undefined {
+  const namedGroup = apiGroups.find(isPlain)
+  const namedResource = resources.find(isPlain)
+  if (namedGroup === undefined && !apiGroups.includes('*')) return undefined
+  if (namedResource !== undefined)
+    return {
+      group: namedGroup ?? resolveResourceName(namedResource.split('/')[0] ?? '').apiGroup,
+      resource: namedResource,
+    }
+  if (!resources.includes('*')) return undefined
+  if (!namedGroup) return { group: '', resource: 'pods' }
+  return {
+    group: namedGroup,
+    resource: resourcesInGroup(namedGroup).find(({ namespaced }) => namespaced)?.resource ?? 'examples',
   }
 }
 
@@ -125,7 +159,7 @@ function subjectAsUser(subject: Subject, binding: AnyBinding): Sender | undefine
   )
     return undefined
   if (kind === 'User') return { user: name, groups: impliedGroups(name) }
-  if (kind === 'Group') return { user: 'someone', groups: [...new Set([name, 'system:authenticated'])] }
+  if (kind === 'Group') return { user: DEFAULT_USER, groups: [...new Set([name, 'system:authenticated'])] }
   const account = kind === 'ServiceAccount' ? userOfAccountSubject(subject, binding) : undefined
   return account === undefined ? undefined : { user: account, groups: impliedGroups(account) }
 }

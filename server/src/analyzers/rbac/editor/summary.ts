@@ -56,9 +56,7 @@ function accountSummary(account: ServiceAccount, index: RbacIndex): string | und
 
 /** A name from a template, or the same name in another namespace, can still mean the object once it is deployed. */
 const unbound = ({ metadata }: AnyRole | ServiceAccount, named: readonly { name: string }[]): string | undefined =>
-  named.some(({ name }) => name.endsWith(metadata.name) || hasPlaceholder(name))
-    ? undefined
-    : 'No binding in these files names it'
+  named.some(({ name }) => name.endsWith(metadata.name) || hasPlaceholder(name)) ? undefined : 'No bindings'
 
 const listed = (words: readonly string[]): string => joinShortList([...new Set(words)], 'and', unquoted)
 

@@ -4,6 +4,7 @@
  */
 import { once } from '../../../base/memoize.ts'
 import { ANY_NAMESPACE, type RequestAttributes } from '../../../request/normalize.ts'
+import { DEFAULT_USER } from '../../../request/user.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { hasConditions, IF_FILLED_IN, type Truth } from '../../truth.ts'
 import type { EffectiveRule } from '../aggregate.ts'
@@ -12,7 +13,7 @@ import type { IndexedBinding, IndexedRole, Subject } from '../model.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { evaluateRoleRule } from './evaluate-rule.ts'
 import { roleRuleAllows } from './match.ts'
-import type { BindingResult, DefaultGrant, ListResult, NearRule, RbacDecision } from './results.ts'
+import type { BindingResult, DefaultGrant, ListResult, NearRule, RbacDecision, UnboundRole } from './results.ts'
 
 /** Its members bypass authorization (k8s.io/apiserver, privilegedGroupAuthorizer). */
 export const MASTERS = 'system:masters'
@@ -86,15 +87,30 @@ function nearMisses(
       )
       .map(binding => evaluate(binding, undefined))
       .filter(({ rule }) => rule)
-  const isBound = (role: IndexedRole): boolean => index.bindingsOf(role).length > 0
-  const unbound = index.roles.filter(
-    role =>
-      (role.namespace === '' || role.namespace === request.namespace) &&
-      !isBound(role) &&
-      !isStoredDefault(role) &&
-      firstAllowing(index.rulesOf(role), request).rule !== undefined,
-  )
-  return { outside, forOthers, unbound }
+  const hasOwnBindings = outside.length > 0 || reachable.some(({ scope }) => scope !== false)
+  // For a named user in files with bindings, the missing binding is the cause, and an unbound role is likely unrelated.
+  const includesMisses = !hasOwnBindings && (index.bindings.length === 0 || request.user === DEFAULT_USER)
+  return { outside, forOthers, unbound: findUnboundRoles(request, index, includesMisses) }
+}
+
+/** The unbound roles that would allow the request. With `includesMisses`, falls back to near misses, then to the only role. */
+function findUnboundRoles(request: RequestAttributes, index: RbacIndex, includesMisses: boolean): UnboundRole[] {
+  const isInScope = ({ namespace }: IndexedRole) => namespace === '' || namespace === request.namespace
+  const results = index.roles
+    .filter(
+      role => (includesMisses || isInScope(role)) && index.bindingsOf(role).length === 0 && !isStoredDefault(role),
+    )
+    .flatMap((role): UnboundRole[] => {
+      const rules = index.rulesOf(role)
+      const { answer, rule } = firstAllowing(rules, request)
+      const nearest = once(() => (rule ? undefined : nearestRule(rules, request)))
+      return hasConditions(answer) ? [] : [{ role, rules, rule, nearest, isInScope: isInScope(role) }]
+    })
+  const allowing = results.filter(result => result.isInScope && result.rule)
+  if (allowing.length > 0 || !includesMisses) return allowing
+  return index.roles.length === 1
+    ? results
+    : results.filter(result => result.rule || (result.isInScope && result.nearest()))
 }
 
 type BindingOutcome = Pick<BindingResult, 'given' | 'answer' | 'rule' | 'nearest'>

@@ -65,6 +65,14 @@ export interface BindingResult {
 /** The index of the rule in the role; undefined for a default role that is not in the files. */
 export const ruleIndexOfResult = ({ given, rule }: BindingResult): number | undefined => given.role && rule?.index
 
+/** What a role without a binding would decide once it is bound. */
+export interface UnboundRole extends Pick<BindingResult, 'rule' | 'nearest'> {
+  role: IndexedRole
+  rules: readonly EffectiveRule[]
+  /** False for a Role in another namespace than the request. */
+  isInScope: boolean
+}
+
 /** A default role that every cluster grants: "ClusterRole system:discovery", "Group system:authenticated". */
 export interface DefaultGrant {
   role: string
@@ -84,6 +92,6 @@ export interface RbacDecision {
   outside: readonly BindingResult[]
   /** Bindings that would allow the request for another subject. */
   forOthers(): readonly BindingResult[]
-  /** Roles that would allow it, but that no binding grants. */
-  unbound: readonly IndexedRole[]
+  /** Roles without a binding that would allow it, or else those that are likely meant to. */
+  unbound: readonly UnboundRole[]
 }

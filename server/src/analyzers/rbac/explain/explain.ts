@@ -16,8 +16,9 @@ import { authorize, MASTERS } from '../evaluate/decide.ts'
 import { findAdditionalPermission, listImpersonationPermissions, type Required } from '../evaluate/required.ts'
 import { type BindingResult, type RbacDecision, ruleIndexOfResult } from '../evaluate/results.ts'
 import { indexRbac, type RbacIndex } from '../rbac-index.ts'
-import { createBucketEvaluator, type EvaluateBucket } from '../sdewan/explain/evaluate.ts'
+import { type BucketEvaluator, createBucketEvaluator } from '../sdewan/explain/evaluate.ts'
 import { isWebhookDeciding, withBucketOutcome, withWebhookReason } from '../sdewan/explain/outcome.ts'
+import type { PreviewAnnotation } from '../sdewan/explain/results.ts'
 import { isGuardedObject } from '../sdewan/guarded-object.ts'
 import { findObjectsNotYetInEffect } from './before-creation.ts'
 import { checkRequestBody } from './body-checks.ts'
@@ -40,7 +41,7 @@ export function createRbacExplainer(
   const guarded = objects.filter(isOfWebhook)
   const rbacObjects = objects.filter(object => !isOfWebhook(object))
   const index = indexRbac(rbacObjects, context.version)
-  const evaluateBucket = createBucketEvaluator(index, guarded, context)
+  const webhook = createBucketEvaluator(index, guarded, context)
   const fallback =
     index.bindings[0]?.object ??
     index.roles[0]?.object ??
@@ -58,7 +59,7 @@ export function createRbacExplainer(
     if (request.rejection !== undefined) return [explainRejection(request.rejection, fallback)]
     const unknown = findUnknownAccount(toAuthorizationAttributes(request).user, index, context.cluster)
     const explain = (asked: ApiRequest) =>
-      withUnknownAccount(explanationOf(asked, indexFor(asked), evaluateBucket, fallback, context), unknown, request)
+      withUnknownAccount(explanationOf(asked, indexFor(asked), webhook, fallback, context), unknown, request)
     const answer = explainRbacInUnknownNamespace(request, index, asked =>
       explainWithUnknownGroups(asked, index, explain),
     )
@@ -103,7 +104,7 @@ const firstObject = ({ workloads, namespaces, services, gaps }: ManifestCluster)
 function explanationOf(
   request: ApiRequest,
   index: RbacIndex,
-  evaluateBucket: EvaluateBucket,
+  webhook: BucketEvaluator,
   fallback: KubernetesObject,
   context: CheckContext,
 ): ExplanationDraft {
@@ -122,7 +123,9 @@ function explanationOf(
   }
   const note = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
   const listing = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
-  const bucket = evaluateBucket({ ...request, ...identityOf(attributes) }, decision.allowed)
+  const admitted = { ...request, ...identityOf(attributes) }
+  const bucket = webhook.evaluate(admitted, decision.allowed)
+  const preview: PreviewAnnotation = role => webhook.preview(admitted, role)
   const body = isRequestBody(request.body) ? request.body : undefined
   const isAuthorized = body?.isAuthorized || outcomeOf(decision).allowed !== false
   const limits = isAuthorized ? checkRequestBody(attributes, body, index, object) : []
@@ -134,11 +137,16 @@ function explanationOf(
     kind: 'rbac',
     object,
     reason: () =>
-      withRemarks(withWebhookReason(rbacDecisionInWords(decision, attributes), bucket), ...listing, ...added, ...note),
+      withRemarks(
+        withWebhookReason(rbacDecisionInWords(decision, attributes, preview), bucket),
+        ...listing,
+        ...added,
+        ...note,
+      ),
     outcome: withBucketOutcome(outcomeOf(decision), bucket),
     trace() {
-      const [rbacSteps, webhook] = [buildRbacTrace(decision, attributes, object), bucket?.steps ?? []]
-      return isWebhookDeciding(bucket) ? [...webhook, ...rbacSteps] : [...rbacSteps, ...webhook]
+      const [rbacSteps, webhookSteps] = [buildRbacTrace(decision, attributes, object, preview), bucket?.steps ?? []]
+      return isWebhookDeciding(bucket) ? [...webhookSteps, ...rbacSteps] : [...rbacSteps, ...webhookSteps]
     },
   }
 }
@@ -183,7 +191,7 @@ function rejectedFor(
 /** The binding that allows the request, or the closest near miss. */
 function answering({ bindings, outside, unbound }: RbacDecision): KubernetesObject | undefined {
   const allowing = bindings.find(({ answer }) => answer === true)
-  return (allowing ?? bindings[0] ?? outside[0])?.binding.object ?? unbound[0]?.object
+  return (allowing ?? bindings[0] ?? outside[0])?.binding.object ?? unbound[0]?.role.object
 }
 
 /** The permission that decides, and the others. */

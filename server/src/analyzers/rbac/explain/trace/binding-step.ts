@@ -32,13 +32,19 @@ export function buildBindingStep(evaluation: BindingResult, request: RequestAttr
     label: title,
     result: truthToStepResult(answer),
     reason: bindingResultInWords(evaluation, request),
-    ...(!hasConditions(answer) && { brief: answer ? 'grants the role' : 'no rule allows it' }),
+    ...(!hasConditions(answer) && { brief: answer ? 'grants the role' : denialBrief(evaluation, isClosest) }),
     at: atEntry([...model.path, 'roleRef']),
     object,
     ...(answer === false && evaluation.nearest() && { near: true as const }),
     ...(isClosest && { decides: true }),
     steps: [...subjectStep, roleStep(evaluation, request, isClosest)],
   }
+}
+
+/** The note on a binding that denies. It points to the rule of the near miss, if the files have that rule. */
+function denialBrief({ given, nearest }: BindingResult, isClosest: boolean): string {
+  const near = isClosest && given.role ? nearest() : undefined
+  return near ? `rule ${near.rule.effective.index + 1} of the role does not match` : 'no rule allows it'
 }
 
 /** "grants Role shop/pod-reader: rule 1 allows it" */
@@ -80,9 +86,11 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
       : unknownRoleInWords(given).replace(/^which is /, '')
   if (!role)
     return { label: title, result, reason, at: atEntry([...binding.model.path, 'roleRef']), object: binding.object }
-  const steps = buildRoleRuleSteps(rules, request, isClosest ? evaluation.nearest()?.rule.effective : undefined)
+  const markedRule = isClosest ? evaluation.nearest()?.rule.effective : undefined
+  const steps = buildRoleRuleSteps(rules, request, markedRule)
   return {
-    role: 'policy',
+    // Editors do not mark a group, so the role's name does not repeat the mark on its rule.
+    role: markedRule ? 'group' : 'policy',
     label: title,
     result,
     reason,

@@ -1,6 +1,6 @@
-import { formatApiGroup, formatShortList, quoteIfNeeded } from '../../../quoting.ts'
+import { formatApiGroup, formatShortList, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
-import type { ListResult } from '../../evaluate/results.ts'
+import type { ListResult, NearRule } from '../../evaluate/results.ts'
 
 /** Why a list of a rule does not match: "watch is not among get, list", "pods does not include pods/log". */
 export function listResultInWords({ list, answer, cause, wanted, had, item }: ListResult): string {
@@ -24,6 +24,12 @@ export function listResultInWords({ list, answer, cause, wanted, had, item }: Li
     case 'plain':
       return notAmong(list, had, wanted)
   }
+}
+
+/** Why a rule narrowly fails, after the rule's name: 'lacks "watch" in its verbs'. */
+export function nearRuleInWords({ list }: NearRule): string {
+  if (list.cause.type !== 'plain') return `does not allow it: ${listResultInWords(list)}`
+  return `lacks ${list.had === '' ? 'the core group' : quoteValue(list.had)} in its ${list.list}`
 }
 
 function noPattern(list: ListResult['list'], item: string, had: string): string {

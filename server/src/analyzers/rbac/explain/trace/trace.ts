@@ -4,9 +4,10 @@ import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
-import type { BindingResult, RbacDecision } from '../../evaluate/results.ts'
-import type { IndexedRole } from '../../model.ts'
+import type { BindingResult, RbacDecision, UnboundRole } from '../../evaluate/results.ts'
+import type { PreviewAnnotation } from '../../sdewan/explain/results.ts'
 import { buildBindingStep, buildOutOfScopeStep } from './binding-step.ts'
+import { buildUnboundRoleStep } from './unbound-role.ts'
 import { findClosestBinding } from './verdict.ts'
 
 /** One step for each binding that matches the user, then near misses; `fallback` is the object for steps without their own. */
@@ -14,6 +15,7 @@ export function buildRbacTrace(
   decision: RbacDecision,
   request: RequestAttributes,
   fallback: KubernetesObject,
+  preview?: PreviewAnnotation,
 ): StepDraft[] {
   const { bindings, outside, unbound, allowed, bypass, byDefault } = decision
   const at = atEntry(fallback.path)
@@ -34,17 +36,9 @@ export function buildRbacTrace(
         (result.scope === false ? buildOutOfScopeStep : buildBindingStep)(result, request, deciding.includes(result)),
       ),
     ...rest(results, 'also for this user'),
-    ...unbound.slice(0, DISPLAY_LIMITS.items).map(
-      ({ title, model, object }): StepDraft => ({
-        role: 'policy',
-        label: title,
-        result: 'no-match',
-        reason: 'allows it, but no binding grants this role',
-        ...(results.length === 0 && { near: true, brief: 'no binding grants this role' }),
-        at: atValue([...model.metadata.path, 'name']),
-        object,
-      }),
-    ),
+    ...unbound
+      .slice(0, DISPLAY_LIMITS.items)
+      .map((role, i) => buildUnboundRoleStep(role, request, results.length === 0 && i === 0, preview)),
     ...moreRoles(unbound),
     ...(allowed ? [] : notesFor(request)).map(
       (reason): StepDraft => ({ label: 'note', result: 'depends', reason, at, object: fallback }),
@@ -91,10 +85,10 @@ function rest(bindings: readonly BindingResult[], reason: string): StepDraft[] {
   return [{ role: 'policy', label, result: 'not-reached', reason, at: atEntry([...model.path, 'roleRef']), object }]
 }
 
-function moreRoles(unbound: readonly IndexedRole[]): StepDraft[] {
+function moreRoles(unbound: readonly UnboundRole[]): StepDraft[] {
   const [first, ...more] = unbound.slice(DISPLAY_LIMITS.items)
   if (!first) return []
-  const { object, model } = first
+  const { object, model } = first.role
   const [label, at] = [formatMore(more.length + 1, 'role'), atValue([...model.metadata.path, 'name'])]
   return [{ role: 'policy', label, result: 'not-reached', reason: 'not granted by any binding', at, object }]
 }

@@ -3,22 +3,28 @@ import { countInWords } from '../../../../base/wording.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import type { Reason } from '../../../explanation.ts'
-import { quoteIfNeeded, quoteValue } from '../../../quoting.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import { type BindingResult, type RbacDecision, ruleIndexOfResult } from '../../evaluate/results.ts'
 import { UNNAMED_ROLE } from '../../rbac-index.ts'
+import type { PreviewAnnotation } from '../../sdewan/explain/results.ts'
 import { subjectInWords } from '../../words.ts'
 import { bindingNamespaceInWords, bindingResultInWords, unknownRoleInWords } from './binding-step.ts'
-import { listResultInWords } from './list-words.ts'
+import { nearRuleInWords } from './list-words.ts'
+import { unboundRoleInWords } from './unbound-role.ts'
 
 /** "Rule 1 of ClusterRole viewer allows it" */
-export function rbacDecisionInWords(decision: RbacDecision, request: RequestAttributes): Reason {
+export function rbacDecisionInWords(
+  decision: RbacDecision,
+  request: RequestAttributes,
+  preview?: PreviewAnnotation,
+): Reason {
   const { bypass, byDefault, bindings } = decision
   if (bypass) return { text: 'Members of system:masters bypass authorization' }
   if (byDefault) return { text: `Every cluster grants ${byDefault.role} to ${byDefault.subject}` }
   if (request.user === undefined) return { text: 'Authentication failed, so there is no user' }
   const [first, ...more] = bindings.filter(({ answer }) => (decision.allowed ? answer === true : hasConditions(answer)))
-  if (!first) return { text: denialInWords(decision, request), remarks: namesakeRemarks(decision, request) }
+  if (!first) return { text: denialInWords(decision, request, preview), remarks: namesakeRemarks(decision, request) }
   const { binding, given, rule } = first
   const others =
     more.length > 0
@@ -34,7 +40,7 @@ export function rbacDecisionInWords(decision: RbacDecision, request: RequestAttr
     }
   return {
     text: `${binding.title} grants ${given.title}, ${unknownRoleInWords(given)}`,
-    remarks: [...others, `Otherwise it is denied: ${denialInWords(decision, request)}`],
+    remarks: [...others, `Otherwise it is denied: ${denialInWords(decision, request, preview)}`],
   }
 }
 
@@ -59,13 +65,13 @@ export function findClosestBinding(
   return namespace === '' ? (misplaced ?? near) : (near ?? misplaced)
 }
 
-function denialInWords(decision: RbacDecision, request: RequestAttributes): string {
+function denialInWords(decision: RbacDecision, request: RequestAttributes, preview?: PreviewAnnotation): string {
   const { bindings, unbound } = decision
   const closest = findClosestBinding(decision, request)
   if (closest) return closest.scope === false ? outsideInWords(closest, request) : nearInWords(closest)
   const known = bindings.filter(({ answer }) => answer === false)
   if (known.length > 0) return notGranted(known)
-  if (unbound[0]) return `${unbound[0].title} allows it, but no binding grants this role`
+  if (unbound[0]) return unboundRoleInWords(unbound[0], preview)
   return `No ${bindings.length > 0 ? 'other ' : ''}binding applies to this user or their groups`
 }
 
@@ -78,11 +84,8 @@ const outsideInWords = (evaluation: BindingResult, { namespace }: RequestAttribu
 function nearInWords({ binding, given, nearest }: BindingResult): string {
   const near = nearest()
   if (!near) return `${binding.title} grants ${given.title}, which does not exist`
-  const { rule, list } = near
-  const where = given.role ? `Rule ${rule.effective.index + 1} of ${given.title}` : given.title
-  return list.cause.type === 'plain'
-    ? `${where} lacks ${list.had === '' ? 'the core group' : quoteValue(list.had)} in its ${list.list}`
-    : `${where} does not allow it: ${listResultInWords(list)}`
+  const where = given.role ? `Rule ${near.rule.effective.index + 1} of ${given.title}` : given.title
+  return `${where} ${nearRuleInWords(near)}`
 }
 
 function notGranted(bindings: readonly BindingResult[]): string {

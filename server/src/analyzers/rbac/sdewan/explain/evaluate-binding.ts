@@ -31,7 +31,7 @@ export function evaluateBucketBinding(
   const role = index.role(namespace, roleRef.name)
   const roleTitle = rbacObjectTitle(namespace === '' ? 'ClusterRole' : 'Role', namespace, roleRef.name)
   const annotation = role && read(role)
-  const entries = annotation?.grants ? annotation.entries.map(entry => evaluateEntry(entry, write)) : []
+  const entries = annotation?.grants ? annotation.entries.map(entry => evaluateBucketEntry(entry, write)) : []
   const evaluation: Omit<EvaluatedBinding, 'result'> = { binding, roleTitle, role, annotation, entries }
   const result = bindingOutcome(evaluation, write, index, read)
   return { ...evaluation, result: named ? result : isLeft ? 'no namespace' : 'group' }
@@ -41,7 +41,7 @@ export function evaluateBucketBinding(
 const indexedName = ({ kind, namespace, name }: Subject): string =>
   kind === 'ServiceAccount' ? `system:serviceaccount:${namespace}:${name}` : name
 
-function evaluateEntry(entry: EvaluatedEntry['entry'], write: GuardedWrite): EvaluatedEntry {
+export function evaluateBucketEntry(entry: EvaluatedEntry['entry'], write: GuardedWrite): EvaluatedEntry {
   const { resource, bucket } = write
   // If a key is repeated, only the last one counts.
   const keyFits = !entry.lost && matchesBucketPattern(entry.key, resource)

@@ -8,12 +8,17 @@ import { type Annotation, readBucketAnnotation } from '../annotation.ts'
 import { type BucketNames, resolveBucketNames, SDEWAN } from '../names.ts'
 import { allowedBucketPatterns } from '../writable.ts'
 import { evaluateBucketBinding } from './evaluate-binding.ts'
-import type { BucketResult, EvaluatedBinding, GuardedWrite } from './results.ts'
+import { previewAnnotation } from './preview.ts'
+import type { AnnotationPreview, BucketResult, EvaluatedBinding, GuardedWrite } from './results.ts'
 import { buildAllowedWriteSteps, buildWebhookBindingSteps, buildWebhookStep } from './steps.ts'
 import { createLabelLookup, type LabelsOf } from './stored-labels.ts'
 
-/** undefined if nothing indicates such a webhook: neither a role with the annotation nor a request for its group. */
-export type EvaluateBucket = (request: ApiRequest, rbacAllows: boolean) => BucketResult | undefined
+export interface BucketEvaluator {
+  /** undefined if nothing indicates such a webhook: neither a role with the annotation nor a request for its group. */
+  evaluate(request: ApiRequest, rbacAllows: boolean): BucketResult | undefined
+  /** The decision if this role were bound to the user; undefined if the webhook would not read its annotation. */
+  preview(request: ApiRequest, role: IndexedRole): AnnotationPreview | undefined
+}
 
 /**
  * Returns the label-permission webhook's decision for requests that RBAC allows or denies. `guarded` are objects of its
@@ -23,7 +28,7 @@ export function createBucketEvaluator(
   index: RbacIndex,
   guarded: readonly KubernetesObject[],
   { bucketPermission }: Pick<CheckContext, 'bucketPermission'>,
-): EvaluateBucket {
+): BucketEvaluator {
   const names = resolveBucketNames(bucketPermission)
   const known = new Map<IndexedRole, Annotation | undefined>()
   const read = (role: IndexedRole): Annotation | undefined => {
@@ -32,22 +37,35 @@ export function createBucketEvaluator(
   }
   const isUsed = index.roles.some(role => read(role) !== undefined)
   const labelsOf = createLabelLookup(guarded, names)
-  return (given, rbacAllows) => {
+  const readWrite = (given: ApiRequest) => {
     const request = normalizeRequest(given)
-    if (!isUsed && (request.apiGroup !== names.group || !request.resourceRequest)) return undefined
-    const early = beforeLabels(request, rbacAllows, names)
-    if (early) return early
     // The object's name counts even if it is only in the body of a create request.
     const labels = given.labels ?? labelsOf({ ...request, name: given.name ?? '' })
-    const bucket = labels?.[names.label] ?? ''
-    const before = formerBucket(given, labelsOf, names)
     const { user = '', groups, resource, namespace } = request
-    const write: GuardedWrite = { user, groups, resource, namespace, bucket, names }
-    const bindings = index.bindings.flatMap(binding => evaluateBucketBinding(binding, write, index, read) ?? [])
-    const forAll = !labels && bindings.find(evaluation => allowedBucketPatterns(evaluation).includes('*'))
-    if (forAll) return plain(forAll.roleTitle, 'allow', true, `${forAll.roleTitle} allows every bucket of ${resource}`)
-    if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
-    return withFormer(evaluateWrite(write, bindings), bucket, before)
+    const write: GuardedWrite = { user, groups, resource, namespace, bucket: labels?.[names.label] ?? '', names }
+    return { write, labels }
+  }
+  return {
+    evaluate(given, rbacAllows) {
+      const request = normalizeRequest(given)
+      if (!isUsed && (request.apiGroup !== names.group || !request.resourceRequest)) return undefined
+      const early = beforeLabels(request, rbacAllows, names)
+      if (early) return early
+      const { write, labels } = readWrite(given)
+      const { bucket, resource } = write
+      const before = formerBucket(given, labelsOf, names)
+      const bindings = index.bindings.flatMap(binding => evaluateBucketBinding(binding, write, index, read) ?? [])
+      const forAll = !labels && bindings.find(evaluation => allowedBucketPatterns(evaluation).includes('*'))
+      if (forAll)
+        return plain(forAll.roleTitle, 'allow', true, `${forAll.roleTitle} allows every bucket of ${resource}`)
+      if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
+      return withFormer(evaluateWrite(write, bindings), bucket, before)
+    },
+    preview(given, role) {
+      if (beforeLabels(normalizeRequest(given), true, names)) return undefined
+      const { write, labels } = readWrite(given)
+      return labels && write.bucket === '' ? undefined : previewAnnotation(role, read(role), write)
+    },
   }
 }
 

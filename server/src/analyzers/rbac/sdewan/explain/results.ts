@@ -17,6 +17,16 @@ export interface BucketResult {
   denied?: GuardedWrite
 }
 
+/** What the webhook would decide from the annotation of a role, if the role were bound to the user. */
+export interface AnnotationPreview {
+  /** "its annotation denies bucket basic" */
+  text: string
+  step: StepDraft
+}
+
+/** undefined if the webhook would not read the role for the request. */
+export type PreviewAnnotation = (role: IndexedRole) => AnnotationPreview | undefined
+
 /** A write that the webhook is called for. */
 export interface GuardedWrite {
   user: string

@@ -122,11 +122,11 @@ function roleStep({ role, roleTitle, annotation, entries, result, binding }: Eva
     reason: annotation?.grants ? effect : fault,
     object: role?.object ?? binding.object,
     at: atKey(annotation?.path ?? []),
-    steps: entries.map(entry => entryStep(entry, annotation)),
+    steps: entries.map(entry => buildBucketEntryStep(entry, annotation)),
   }
 }
 
-function entryStep(
+export function buildBucketEntryStep(
   { entry, keyFits, fits, near }: EvaluatedEntry,
   annotation: EvaluatedBinding['annotation'],
 ): StepDraft {

@@ -1,0 +1,52 @@
+/** The sentence and the step for a role without a binding: what it would decide once it is bound. */
+import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
+import type { RequestAttributes } from '../../../../request/normalize.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import type { StepDraft } from '../../../explanation.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import type { UnboundRole } from '../../evaluate/results.ts'
+import type { AnnotationPreview, PreviewAnnotation } from '../../sdewan/explain/results.ts'
+import { nearRuleInWords } from './list-words.ts'
+import { buildRoleRuleSteps } from './rule-step.ts'
+
+/** "Role shop/reader has no binding. Once it is bound, rule 1 allows it" */
+export const unboundRoleInWords = (unbound: UnboundRole, preview?: PreviewAnnotation): string =>
+  `${unbound.role.title} has no binding. Once it is bound, ${outcomeInWords(unbound, preview?.(unbound.role))}`
+
+function outcomeInWords({ role, rule, nearest, isInScope }: UnboundRole, annotation?: AnnotationPreview): string {
+  if (!rule) {
+    const near = nearest()
+    return near ? `rule ${near.rule.effective.index + 1} still ${nearRuleInWords(near)}` : 'still no rule allows it'
+  }
+  const name = `rule ${rule.index + 1}`
+  if (!isInScope) {
+    const namespace =
+      role.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(role.namespace)}`
+    return `${name} allows it only in ${namespace}`
+  }
+  if (!annotation) return `${name} allows it`
+  return `${name} allows it, ${annotation.step.result === 'match' ? 'and' : 'but'} ${annotation.text}`
+}
+
+/** The role with its rules and its annotation. `isClosest`: the reason of the verdict is about this role. */
+export function buildUnboundRoleStep(
+  unbound: UnboundRole,
+  request: RequestAttributes,
+  isClosest: boolean,
+  preview?: PreviewAnnotation,
+): StepDraft {
+  const { role, rules, rule, nearest, isInScope } = unbound
+  const annotation = rule && isInScope ? preview?.(role) : undefined
+  const ruleSteps = buildRoleRuleSteps(rules, request, isClosest ? (rule ?? nearest()?.rule.effective) : undefined)
+  return {
+    role: 'policy',
+    label: role.title,
+    result: 'no-match',
+    reason: `no binding; once it is bound, ${outcomeInWords(unbound, annotation)}`,
+    brief: 'no binding',
+    ...(isClosest && { near: true, decides: true }),
+    at: atValue([...role.model.metadata.path, 'name']),
+    object: role.object,
+    steps: [...ruleSteps, ...(annotation ? [annotation.step] : [])],
+  }
+}

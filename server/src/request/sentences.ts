@@ -1,0 +1,108 @@
+/** Rewrites a request in plain English, such as "can alice get pods in shop?", to the words of a request line. */
+
+import { findNearestWord } from '../kubernetes/nearest.ts'
+import { suggestVerb } from '../kubernetes/well-known.ts'
+import { LINE_VERBS } from './verb-line.ts'
+import { splitShellWords, type Word } from './words.ts'
+
+/** A pattern and its replacement. "a|b" matches either word, and "$1" matches any word that is not a flag. */
+type Rewrite = readonly [pattern: string, replacement: string]
+
+/** Optional words at the start. Each row applies to the result of the previous one. */
+const OPENINGS: readonly Rewrite[] = [
+  ['can|could|may|does', ''],
+  ['user|pod|serviceaccount $1', '$1'],
+  ['$1 can', '$1'],
+  ['is $1 allowed to', '$1'],
+]
+
+/** The start of a sentence about a connection or a mount. The first matching row counts. */
+const STATEMENTS: readonly Rewrite[] = [
+  ['traffic|connection|connect from $1 to $2', '$1 -> $2'],
+  ['from $1 to $2', '$1 -> $2'],
+  ['$1 connect|connects|talk|talks to $2', '$1 -> $2'],
+  ['$1 to|reach|reaches|call|calls $2', '$1 -> $2'],
+  ['$1 mount|mounts volume $2', 'mount $1 volume $2'],
+  ['$1 mount|mounts $2', 'mount $1 volume $2'],
+]
+
+/** Longer forms of the clauses of an API request. */
+const CLAUSES: readonly Rewrite[] = [
+  ['in all namespaces', '-A'],
+  ['in the namespace $1', 'in $1'],
+  ['in the $1 namespace', 'in $1'],
+  ['in namespace $1', 'in $1'],
+  ['as any user', ''],
+  ['as user|serviceaccount $1', 'as $1'],
+]
+
+/** Words that start a clause, and so are not the name in "in namespace NAME" or "as user NAME". */
+const KEYWORDS: ReadonlySet<string> = new Set(['as', 'in', 'group', 'groups'])
+
+/** Common aliases of kubectl, which are not user names. */
+const KUBECTL_ALIASES: ReadonlySet<string> = new Set(['k', 'kc', 'oc'])
+
+/** Returns the words of the equivalent request line, or the same words if they are not a sentence. */
+export function rewriteSentence(given: readonly Word[]): readonly Word[] {
+  const words = withoutQuestionMark(given)
+  return CLAUSES.reduce(rewriteClause, rewriteStart(words) ?? words)
+}
+
+/** Whether the text starts like a sentence. Many log lines do, such as "connected to db". */
+export function isSentence(text: string): boolean {
+  const words = splitShellWords(text)
+  return !('problem' in words) && rewriteStart(words) !== undefined
+}
+
+function withoutQuestionMark(words: readonly Word[]): readonly Word[] {
+  const last = words.at(-1)
+  if (!last || last.quoted || !last.text.endsWith('?')) return words
+  const text = last.text.slice(0, -1)
+  return [...words.slice(0, -1), ...(text === '' ? [] : [{ ...last, text }])]
+}
+
+/** undefined if the words do not start like a sentence. */
+function rewriteStart(words: readonly Word[]): readonly Word[] | undefined {
+  const first = words[0]?.text ?? ''
+  if (LINE_VERBS.has(first) || first === 'mount' || first === 'kubectl') return undefined
+  const statement = OPENINGS.reduce((rest, opening) => rewritePrefix(rest, opening) ?? rest, words)
+  const isQuestion = statement.length < words.length
+  return STATEMENTS.map(row => rewritePrefix(statement, row)).find(Boolean) ?? moveUserToFlag(statement, isQuestion)
+}
+
+/** Turns "alice gets pods" into "get pods --as alice". Unless it is a question, a misspelled "kubectl" is not a user. */
+function moveUserToFlag([user, action, resource, ...rest]: readonly Word[], isQuestion: boolean): Word[] | undefined {
+  if (!user || !action || !resource) return undefined
+  const spellings = [action.text, action.text.replace(/s$/, ''), action.text.replace(/es$/, '')]
+  const verb = spellings.find(text => LINE_VERBS.has(text) || suggestVerb(text) !== undefined)
+  const isCommand = KUBECTL_ALIASES.has(user.text) || findNearestWord(user.text, ['kubectl']) !== undefined
+  if (verb === undefined || (isCommand && !isQuestion)) return undefined
+  const sender = user.text.toLowerCase() === 'i' ? [] : [{ ...user, text: '--as', quoted: false }, user]
+  return [{ ...action, text: verb }, resource, ...sender, ...rest]
+}
+
+/** Replaces the first occurrence of a clause. */
+function rewriteClause(words: readonly Word[], clause: Rewrite): readonly Word[] {
+  const at = words.findIndex((_, start) => matchesAt(words, start, clause))
+  return at < 0 ? words : [...words.slice(0, at), ...(rewritePrefix(words.slice(at), clause) ?? [])]
+}
+
+const matchesAt = (words: readonly Word[], start: number, [pattern]: Rewrite): boolean =>
+  pattern.split(' ').every((part, i) => matchesWord(part, words[start + i]))
+
+function matchesWord(part: string, word: Word | undefined): boolean {
+  if (!word) return false
+  if (part.startsWith('$')) return word.quoted || !(/^[-→]/.test(word.text) || KEYWORDS.has(word.text))
+  return !word.quoted && part.split('|').includes(word.text.toLowerCase())
+}
+
+/** undefined if the words do not start with the pattern. Captured words keep their offsets for error messages. */
+function rewritePrefix(words: readonly Word[], rewrite: Rewrite): Word[] | undefined {
+  if (!matchesAt(words, 0, rewrite)) return undefined
+  const [pattern, replacement] = rewrite
+  const parts = pattern.split(' ')
+  const offset = words[0]?.offset ?? 0
+  const toWord = (text: string): Word =>
+    (text.startsWith('$') ? words[parts.indexOf(text)] : undefined) ?? { text, offset, quoted: false }
+  return [...replacement.split(' ').filter(Boolean).map(toWord), ...words.slice(parts.length)]
+}
