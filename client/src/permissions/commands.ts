@@ -67,12 +67,9 @@ async function pageFor(
   const { request } = question
   const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument, request }, token)
   return told && 'holders' in told
-    ? renderHoldersPage(l10n.t('Who can {0}', withoutUser(told.title)), told, nonce, server.canDownload())
+    ? renderHoldersPage(l10n.t('Who can {0}', told.title), told, nonce, server.canDownload())
     : undefined
 }
-
-/** "get pods in shop · someone": the user of the request is ignored. */
-const withoutUser = (title: string): string => title.split(' · ')[0] ?? title
 
 /** Offers the service accounts, users and groups of the deployment, and accepts any other. */
 async function askForWho(server: Server, uri: string): Promise<Who | undefined> {
