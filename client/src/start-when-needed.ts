@@ -4,7 +4,8 @@ import { shouldStartServer } from './own-text.ts'
 import { serializeRuns } from './serially.ts'
 import { hasSavedRole } from './workspace-files.ts'
 
-const TYPING_PAUSE = 200
+/** Edited documents are searched at most this often, because a search reads the whole text. */
+const SEARCH_INTERVAL_MS = 200
 
 /**
  * Calls `start` once: when a file with supported objects is opened, or an open one gets its first, or when a Go file with
@@ -12,6 +13,7 @@ const TYPING_PAUSE = 200
  */
 export function startServerWhenNeeded(context: ExtensionContext, start: () => void): void {
   let timer: ReturnType<typeof setTimeout> | undefined
+  const editedDocuments = new Set<TextDocument>()
   let isStarted = false
   const lookForRoles = serializeRuns(async () => {
     if (await hasSavedRole()) startOnce()
@@ -20,8 +22,9 @@ export function startServerWhenNeeded(context: ExtensionContext, start: () => vo
     workspace.onDidOpenTextDocument(document => look([document])),
     workspace.onDidSaveTextDocument(document => look([document])),
     workspace.onDidChangeTextDocument(({ document }) => {
-      clearTimeout(timer)
-      timer = setTimeout(() => wantsServer(document) && startOnce(), TYPING_PAUSE)
+      // Output channels and other editors cause this event too. They must not replace or postpone a pending search.
+      if (editedDocuments.size === 0) timer = setTimeout(lookAtEdited, SEARCH_INTERVAL_MS)
+      editedDocuments.add(document)
     }),
     workspace.onDidChangeConfiguration(event => {
       if (event.affectsConfiguration('whichrule.enable')) look(workspace.textDocuments)
@@ -34,6 +37,11 @@ export function startServerWhenNeeded(context: ExtensionContext, start: () => vo
   function look(documents: readonly TextDocument[]): void {
     if (documents.some(wantsServer)) startOnce()
     else if (documents.some(document => hasGoMarkers(document) && isEnabled(document))) lookForRoles()
+  }
+
+  function lookAtEdited(): void {
+    if ([...editedDocuments].some(wantsServer)) startOnce()
+    editedDocuments.clear()
   }
 
   function startOnce(): void {
