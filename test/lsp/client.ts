@@ -187,7 +187,7 @@ export async function startClient(
 
 const TOP = { line: 0, character: 0 }
 
-/** Adds and removes some lines, because pasted text is reported at once, and typed text only when it is finished. */
+/** Adds and removes some lines, because pasted text is reported at once, and typed text only after a delay. */
 export const PASTED = [
   { range: { start: TOP, end: TOP }, text: '\n\n' },
   { range: { start: TOP, end: { line: 2, character: 0 } }, text: '' },

@@ -121,6 +121,9 @@ test('The comment disables the rule', async () => {
 })
 
 for (const [where, marked] of Object.entries({
+  'for a value that kube-apiserver rejects': `${HEAD}- level: meta|data\n`,
+  'for a field that kubectl rejects':
+    'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: a}\nspec:\n  podSelector: {}\n  ingr|es: []\n',
   'for what only fades': `${HEAD}- level: Metadata\n- level: N|one\n`,
   'in JSON':
     '{"apiVersion": "audit.k8s.io/v1", "kind": "Policy", "rules": [{"le|vel": "Metadata"}, {"level": "None"}]}',
@@ -131,7 +134,7 @@ for (const [where, marked] of Object.entries({
     const client = await startClient()
     const { actions } = await offered(client, marked)
     assert.equal(
-      actions.some(({ title }) => title.startsWith('Switch')),
+      actions.some(({ title }) => title.startsWith('Disable')),
       false,
     )
     assert.ok(actions.length > 0, 'something is wrong there')

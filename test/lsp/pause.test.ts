@@ -1,15 +1,13 @@
 import assert from 'node:assert/strict'
-import { afterEach, beforeEach, test, vi } from 'vitest'
-import type { CodeLens, Diagnostic, Position } from 'vscode-languageserver'
+import { test } from 'vitest'
+import type { CodeLens } from 'vscode-languageserver'
 import { analyzers } from '../../server/src/analyzers/index.ts'
-import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
 import { runsOf, seed } from '../amount.ts'
 import { type Random, randomFrom } from '../random.ts'
-import { startClient, type TestClient, URI } from './client.ts'
+import { URI } from './client.ts'
+import { explain, openEditor, type Texts, useStoppedClock } from './editor.ts'
 
-// The user only pauses when a test says so.
-beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
-afterEach(() => void vi.useRealTimers())
+useStoppedClock()
 
 const OTHER = 'file:///work/other.yaml'
 
@@ -31,39 +29,6 @@ spec:
   policyTypes: [Ingress]
 `
 
-type Texts = Record<string, string>
-
-async function openEditor(texts: Texts) {
-  const client = await startClient({ workspaceFolders: ['file:///work'], configuration: () => ({ codeLens: true }) })
-  for (const [uri, text] of Object.entries(texts)) client.open(text, uri)
-  await explain(client)
-  let version = 1
-  const problemsOf = async (uri: string): Promise<Diagnostic[]> => {
-    const report = await client.pull(undefined, uri)
-    return report.kind === 'full' ? report.items : []
-  }
-  const allProblems = () => Promise.all(Object.keys(texts).map(problemsOf))
-  await allProblems()
-  return {
-    client,
-    allProblems,
-    problems: async () => (await problemsOf(URI)).map(({ code, range }) => `${range.start.line} ${code}`),
-    type: (text: string, start: Position, uri = URI, end = start) =>
-      client.change(++version, [{ range: { start, end }, text }], uri),
-    async pause(milliseconds = 5_000) {
-      await waitForMessages(client)
-      vi.advanceTimersByTime(milliseconds)
-      await waitForMessages(client)
-    },
-  }
-}
-
-const explain = (client: TestClient) =>
-  client.connection.sendRequest(ExplainRequest, { textDocument: { uri: URI }, request: 'shop/web -> shop/web 80' })
-
-const waitForMessages = (client: TestClient) =>
-  client.connection.sendRequest('textDocument/foldingRange', { textDocument: { uri: URI } })
-
 test('A problem that needs other files moves with its line while the user types, also if a key still lacks its colon after a moment', async () => {
   const editor = await openEditor({ [URI]: POLICY, [OTHER]: POD })
   const [problem = '', ...others] = await editor.problems()
@@ -71,7 +36,7 @@ test('A problem that needs other files moves with its line while the user types,
   editor.type('\n  ', { line: 3, character: 12 })
   for (const [i, key] of [...'uid: a'].entries()) {
     editor.type(key, { line: 4, character: 2 + i })
-    if (i < 3) await editor.pause(400)
+    if (i < 3) await editor.wait(400)
     assert.deepEqual(await editor.problems(), [problem.replace('8', '9')])
   }
 })
@@ -89,16 +54,17 @@ test('Other files follow an edit at the pause, and the client is told', async ()
   const before = await editor.problems()
   const character = POD.split('\n')[2]?.indexOf('frontend') ?? 0
   editor.client.asked.length = 0
-  editor.type('frontned', { line: 2, character }, OTHER, { line: 2, character: character + 8 })
+  editor.type('n', { line: 2, character: character + 5 }, OTHER)
+  editor.type('', { line: 2, character: character + 7 }, OTHER, { line: 2, character: character + 8 })
   assert.deepEqual([await editor.problems(), editor.client.asked], [before, []])
-  await editor.pause()
+  await editor.wait(300)
   assert.deepEqual(
     [await editor.problems(), editor.client.asked],
     [[], ['diagnostic', 'codeLens', 'inlayHint'].map(name => `workspace/${name}/refresh`)],
   )
 })
 
-test('Lenses, hints and answers wait for the pause, and are then for the latest text', async () => {
+test('Lenses and answers wait for the pause, hints for one second, and all are then for the latest text', async () => {
   const editor = await openEditor({ [URI]: POLICY, [OTHER]: POD })
   editor.type('\n', { line: 0, character: 0 })
   const lenses = editor.client.connection.sendRequest<CodeLens[]>('textDocument/codeLens', {
@@ -113,9 +79,12 @@ test('Lenses, hints and answers wait for the pause, and are then for the latest 
     .then(editor.problems)
     .then(() => 'waiting')
   assert.equal(await Promise.race([lenses, hints, answer, lateResponse]), 'waiting')
-  await editor.pause()
+  await editor.wait(300)
   assert.equal((await lenses)[0]?.range.start.line, 2)
-  assert.ok((await answer) && (await hints))
+  assert.ok(await answer)
+  assert.equal(await Promise.race([hints, editor.wait(699).then(() => 'waiting')]), 'waiting')
+  await editor.wait(1)
+  assert.ok(await hints)
 })
 
 const KEYS = ['a', '1', ' ', ':', '-', '#', '\n', '']
@@ -133,27 +102,22 @@ function pressRandomKey(random: Random, text: string) {
 }
 
 for (const { id, rules } of analyzers)
-  test(`After keys in files with ${id} and a pause, the problems are those of a server that just started`, async () => {
+  test(`After keys in files with ${id} and one second, the problems are those of a server that just started`, async () => {
     const random = randomFrom(seed)
     const examples = rules.flatMap(({ docs: { bad, good } }) => [bad, good])
     const someText = () => `${pick(random, examples)}\n---\n${pick(random, examples)}`
     for (let round = 0; round < runsOf(8); round++) {
       const texts: Texts = { [URI]: someText(), [OTHER]: someText() }
       const editor = await openEditor(texts)
-      const unfinishedLines = new Map<string, number>()
       for (let count = 1; count <= 9; count++) {
         const uri = pick(random, [URI, OTHER])
         const { key, start, end, text } = pressRandomKey(random, texts[uri] ?? '')
         texts[uri] = text
         editor.type(key, start, uri, end)
-        unfinishedLines.set(uri, start.line + (key === '\n' ? 1 : 0))
         await editor.allProblems()
         if (count % 3 > 0) continue
-        await editor.pause()
-        // An empty edit only tells the new server which lines are unfinished.
+        await editor.wait(1_000)
         const fresh = await openEditor(texts)
-        for (const [editedUri, line] of unfinishedLines) fresh.type('', { line, character: 0 }, editedUri)
-        await fresh.pause()
         assert.deepEqual(await editor.allProblems(), await fresh.allProblems(), JSON.stringify({ round, texts }))
         fresh.client.connection.dispose()
       }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { ClientCapabilities, CodeAction, Diagnostic, Position } from 'vscode-languageserver'
-import { startClient, URI, VSCODE } from './client.ts'
+import { PASTED, startClient, URI, VSCODE } from './client.ts'
 
 const wanting = (...positionEncodings: string[]): ClientCapabilities => ({ ...VSCODE, general: { positionEncodings } })
 
@@ -54,7 +54,7 @@ for (const [encoding, range] of Object.entries(EXPECTED)) {
     test(`An edit after multi-byte characters changes the correct place in ${encoding}, with ${name} at the ends of lines`, async () => {
       const client = await startClient({ capabilities: wanting(encoding) })
       client.open(LINES.join(lineBreak))
-      client.change(2, [{ range: { start: range.end, end: range.end }, text: 's' }])
+      client.change(2, [...PASTED, { range: { start: range.end, end: range.end }, text: 's' }])
       const report = await client.pull()
       assert.equal(report.kind === 'full' && report.items.some(isUnknownField), false)
     })

@@ -5,7 +5,7 @@ import { analyzers } from '../../server/src/analyzers/index.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
 import { runsOf, seed } from '../amount.ts'
 import { type Random, randomFrom } from '../random.ts'
-import { startClient, type TestClient, VSCODE } from './client.ts'
+import { PASTED, startClient, type TestClient, VSCODE } from './client.ts'
 
 const KUSTOMIZATION = 'file:///work/kustomization.yaml'
 const URIS = [...['a', 'b', 'c'].map(name => `file:///work/${name}.yaml`), KUSTOMIZATION]
@@ -79,7 +79,7 @@ for (const { id, rules } of analyzers) {
         const text = texts.get(uri) ?? ''
         const edit = someEdit(random, text, examples)
         texts.set(uri, edited(text, edit))
-        client.change(version, [edit], uri)
+        client.change(version, [...PASTED, edit], uri)
         const fresh = await openAll(texts)
         assert.deepEqual(await itemsOf(client), await itemsOf(fresh), JSON.stringify({ round, version, uri, edit }))
         fresh.connection.dispose()

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { CodeActionRequest, type CompletionList, DidSaveTextDocumentNotification } from 'vscode-languageserver'
-import { PLAIN, startClient, type TestClient, URI } from './client.ts'
+import { CodeActionRequest, DidSaveTextDocumentNotification, type Position } from 'vscode-languageserver'
+import { PLAIN, URI, VSCODE } from './client.ts'
+import { type Editor, openEditor, summarize, useStoppedClock } from './editor.ts'
+
+useStoppedClock()
 
 const POLICY = `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -12,142 +15,191 @@ rules:
   - level: Metadata
 `
 
-const codes = async (client: TestClient) => {
-  const report = await client.pull()
-  return report.kind === 'full' ? report.items.map(({ code }) => code) : report.kind
-}
+const at = (line: number, character: number): Position => ({ line, character })
 
-/** Requests code actions, as editors do where the cursor is. */
-async function fileContextOf(client: TestClient, line: number) {
-  const position = { line, character: 4 }
-  return await client.connection.sendRequest(CodeActionRequest.type, {
-    textDocument: { uri: URI },
-    range: { start: position, end: position },
-    context: { diagnostics: [] },
-  })
+/** Presses Enter at `end`, and types a line key by key. The problems must be `expected` after each key. */
+async function typeLine(editor: Editor, end: Position, line: string, expected: string[] = []): Promise<void> {
+  const indent = line.search(/\S/)
+  editor.type(`\n${line.slice(0, indent)}`, end)
+  for (const [i, key] of [...line.slice(indent)].entries()) {
+    editor.type(key, at(end.line + 1, indent + i))
+    assert.deepEqual(await editor.problems(), expected, `after ${line.slice(0, indent + i + 1)}`)
+  }
 }
 
 /** Types a rule without conditions before the others. */
-async function typeRule(client: TestClient): Promise<void> {
-  client.open(POLICY)
-  const typed = ['\n  ', ...'- level: None']
-  let at = { line: 3, character: 6 }
-  for (const [i, text] of typed.entries()) {
-    client.change(i + 2, [{ range: { start: at, end: at }, text }])
-    at = i === 0 ? { line: 4, character: 2 } : { line: 4, character: at.character + 1 }
-    if (client.server.capabilities.diagnosticProvider) assert.deepEqual(await codes(client), [])
-  }
+const typeRule = (editor: Editor) => typeLine(editor, at(3, 6), '  - level: None')
+
+const HIDES = [4, 5, 7].map(line => `${line} audit/unreachable-rule`)
+
+/** Asserts that the problems are held back until exactly one second after the last keystroke. */
+async function assertShownAfterOneSecond(editor: Editor, expected: string[]): Promise<void> {
+  await editor.wait(999)
+  assert.deepEqual(await editor.problems(), [])
+  editor.client.asked.length = 0
+  await editor.wait(1)
+  assert(editor.client.asked.includes('workspace/diagnostic/refresh'))
+  assert.deepEqual(await editor.problems(), expected)
 }
 
-const HIDES = ['audit/unreachable-rule', 'audit/unreachable-rule', 'audit/unreachable-rule']
+const freshProblems = async (text: string) => (await openEditor({ [URI]: text })).problems()
 
-test('A rule that is being written hides no others until the file is saved, and then the client is notified', async () => {
-  const client = await startClient()
-  await typeRule(client)
-  const asked = client.asked.length
-  await client.connection.sendNotification(DidSaveTextDocumentNotification.type, { textDocument: { uri: URI } })
-  assert.deepEqual(await codes(client), HIDES)
-  assert.deepEqual(
-    [...new Set(client.asked.slice(asked))],
-    ['workspace/diagnostic/refresh', 'workspace/codeLens/refresh', 'workspace/inlayHint/refresh'],
-  )
-})
+const MISTAKES = [
+  { name: 'A misspelled key', key: '', start: at(5, 8), end: at(5, 9), result: POLICY.replace('users', 'user') },
+  { name: 'A lowercase level', key: 'n', start: at(4, 11), end: at(4, 12), result: POLICY.replace('None', 'none') },
+  { name: 'A syntax error', key: '', start: at(5, 31), end: at(5, 32), result: POLICY.replace('"]', '"') },
+]
 
-test('It is finished when the cursor is on another line', async () => {
-  const client = await startClient()
-  await typeRule(client)
-  const actions = await fileContextOf(client, 4)
-  assert(
-    actions?.some(({ title }) => title.startsWith('Remove rules 2 and 3')),
-    'fixes are offered at once',
-  )
-  assert.deepEqual(await codes(client), [])
-  await fileContextOf(client, 6)
-  assert.deepEqual(await codes(client), HIDES)
-})
-
-test('A suggestion of several lines is being written until the cursor leaves it', async () => {
-  const client = await startClient()
-  client.open(POLICY)
-  const change = (version: number, line: number, from: number, to: number, text: string) =>
-    client.change(version, [{ range: { start: { line, character: from }, end: { line, character: to } }, text }])
-  change(2, 3, 6, 6, '\n  ')
-  change(3, 4, 2, 2, '-')
-  change(4, 4, 3, 3, ' ')
-  change(5, 4, 4, 4, 'l')
-  change(6, 4, 4, 5, 'level: None\n    userGroups: []')
-  assert.deepEqual(await codes(client), [])
-  await fileContextOf(client, 5)
-  assert.deepEqual(await codes(client), [])
-  change(7, 4, 14, 15, 'e')
-  await fileContextOf(client, 5)
-  assert.deepEqual(await codes(client), [])
-  await fileContextOf(client, 6)
-  assert.deepEqual(await codes(client), HIDES)
-})
-
-test('A suggestion of several lines is also being written if nothing was typed for it', async () => {
-  const client = await startClient()
-  client.open(POLICY)
-  client.change(2, [{ range: { start: { line: 3, character: 6 }, end: { line: 3, character: 6 } }, text: '\n  ' }])
-  const position = { line: 4, character: 2 }
-  const { items } = await client.connection.sendRequest<CompletionList>('textDocument/completion', {
-    textDocument: { uri: URI },
-    position,
+for (const { name, key, start, end, result } of MISTAKES) {
+  test(`${name} is reported one second after the keystroke`, async () => {
+    const editor = await openEditor({ [URI]: POLICY })
+    editor.type(key, start, URI, end)
+    const expected = await freshProblems(result)
+    assert.notDeepEqual(expected, [])
+    await assertShownAfterOneSecond(editor, expected)
   })
-  assert.ok(items.length > 0)
-  client.change(3, [{ range: { start: position, end: position }, text: '- level: None\n    users: []' }])
-  await fileContextOf(client, 5)
-  assert.deepEqual(await codes(client), [])
-  const users = { start: { line: 5, character: 4 }, end: { line: 5, character: 13 } }
-  client.change(4, [{ range: users, text: 'userGroups:\n      []' }])
-  await fileContextOf(client, 6)
-  assert.deepEqual(await codes(client), [])
+
+  test(`${name} is sent after one second to a client that does not request diagnostics`, async () => {
+    const editor = await openEditor({ [URI]: POLICY }, PLAIN)
+    const { published } = editor.client
+    editor.type(key, start, URI, end)
+    assert.deepEqual(await editor.client.pushed(2), [])
+    await editor.wait(1_000)
+    while (published.at(-1)?.diagnostics.length === 0) await editor.wait(0)
+    assert.deepEqual(summarize(published.at(-1)?.diagnostics ?? []), await freshProblems(result))
+  })
+}
+
+test('Nothing is held back from a client that cannot be asked to request diagnostics again', async () => {
+  const editor = await openEditor({ [URI]: POLICY }, { ...VSCODE, workspace: {} })
+  editor.type('n', at(4, 11), URI, at(4, 12))
+  const problems = editor.problems()
+  await editor.wait(300)
+  assert.deepEqual(await problems, await freshProblems(POLICY.replace('None', 'none')))
 })
 
-test('A client that does not request diagnostics gets the problems when the file is saved', async () => {
-  const client = await startClient({ capabilities: PLAIN })
-  await typeRule(client)
-  assert.deepEqual(await client.pushed(15), [])
-  const sent = client.published.length
-  await client.connection.sendNotification(DidSaveTextDocumentNotification.type, { textDocument: { uri: URI } })
-  while (client.published.length === sent) await new Promise(resolve => setImmediate(resolve))
-  assert.deepEqual(
-    client.published.at(-1)?.diagnostics.map(({ code }) => code),
-    HIDES,
-  )
+test('Each keystroke restarts the second', async () => {
+  const editor = await openEditor({ [URI]: POLICY })
+  await typeRule(editor)
+  await editor.wait(900)
+  editor.type(' ', at(4, 15))
+  await assertShownAfterOneSecond(editor, HIDES)
 })
 
-test('A selector that is being written is not compared with the labels of other files', async () => {
-  const client = await startClient()
-  const workload = {
-    apiVersion: 'apps/v1',
-    kind: 'Deployment',
-    metadata: { name: 'orders', namespace: 'shop' },
-    spec: { template: { metadata: { labels: { app: 'orders' } } } },
-  }
-  client.open(JSON.stringify(workload), 'file:///work/orders.yaml')
-  const policy = `apiVersion: networking.k8s.io/v1
+test('A request for code actions on another line does not end the wait', async () => {
+  const editor = await openEditor({ [URI]: POLICY })
+  await typeRule(editor)
+  await editor.wait(300)
+  await editor.client.connection.sendRequest(CodeActionRequest.type, {
+    textDocument: { uri: URI },
+    range: { start: at(6, 4), end: at(6, 4) },
+    context: { diagnostics: [] },
+  })
+  assert.deepEqual(await editor.problems(), [])
+})
+
+const INTERRUPTIONS: Record<string, (editor: Editor) => unknown> = {
+  Saving: ({ client }) =>
+    client.connection.sendNotification(DidSaveTextDocumentNotification.type, { textDocument: { uri: URI } }),
+  'Pasting lines': editor => editor.type('# one\n# two\n', at(8, 0)),
+  'Pasting into the typed line': editor => editor.type(' # noise', at(4, 15)),
+  'A fix that replaces a word': editor => editor.type('Request', at(7, 11), URI, at(7, 19)),
+}
+
+for (const [name, interrupt] of Object.entries(INTERRUPTIONS))
+  test(`${name} ends the wait at once`, async () => {
+    const editor = await openEditor({ [URI]: POLICY })
+    await typeRule(editor)
+    await interrupt(editor)
+    assert.deepEqual(await editor.problems(), HIDES)
+    assert(editor.client.asked.includes('workspace/diagnostic/refresh'))
+  })
+
+test('A fix that removes a line is checked at once', async () => {
+  const editor = await openEditor({ [URI]: POLICY })
+  editor.type('', at(5, 0), URI, at(6, 0))
+  assert.deepEqual(await editor.problems(), ['4 audit/unreachable-rule', '5 audit/unreachable-rule'])
+})
+
+test('An accepted suggestion counts as a keystroke', async () => {
+  const editor = await openEditor({ [URI]: POLICY })
+  await typeLine(editor, at(3, 6), '  - l')
+  editor.type('level: None', at(4, 4), URI, at(4, 5))
+  await assertShownAfterOneSecond(editor, HIDES)
+})
+
+test('The first line of a new file counts as typed when the server starts', async () => {
+  const editor = await openEditor({ [URI]: '' })
+  editor.client.open('apiVersion: audit.k8s.io/v1', URI, 28)
+  await assertShownAfterOneSecond(editor, ['0 apiserver/required', '0 apiserver/missing-type-meta'])
+})
+
+const WORKLOAD = {
+  'file:///work/orders.yaml': `apiVersion: v1
+kind: Pod
+metadata: {name: orders, namespace: shop, labels: {app: orders}}
+spec: {containers: [{name: web, image: web, ports: [{containerPort: 80}]}]}
+`,
+}
+
+const networkPolicy = (selected: string, peer: string) => `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: orders, namespace: shop }
 spec:
   podSelector:
     matchLabels:
-      app: `
-  client.open(policy)
-  for (const [i, text] of [...'order'].entries()) {
-    const at = { line: 6, character: 11 + i }
-    client.change(i + 2, [{ range: { start: at, end: at }, text }])
-    assert.deepEqual(await codes(client), [])
-  }
-  await client.connection.sendNotification(DidSaveTextDocumentNotification.type, { textDocument: { uri: URI } })
-  assert.deepEqual(await codes(client), ['netpol/selects-no-pods'])
+      app: ${selected}
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app: ${peer}
+      ports:
+        - port: 80
+`
+
+test('A selector that is being typed is compared with the labels of other files after one second', async () => {
+  const editor = await openEditor({ ...WORKLOAD, [URI]: networkPolicy('orders', 'orders') })
+  editor.type('', at(6, 16), URI, at(6, 17))
+  await assertShownAfterOneSecond(editor, ['6 netpol/selects-no-pods'])
 })
 
-test('The first line of a new file is being written when the server starts', async () => {
-  const client = await startClient()
-  client.open('apiVersion: audit.k8s.io/v1', URI, 28)
-  assert.deepEqual(await codes(client), [])
-  await client.connection.sendNotification(DidSaveTextDocumentNotification.type, { textDocument: { uri: URI } })
-  assert.deepEqual(await codes(client), ['apiserver/required', 'apiserver/missing-type-meta'])
+test('A warning about a peer stays while a port of the same rule is typed', async () => {
+  const editor = await openEditor({ ...WORKLOAD, [URI]: networkPolicy('orders', 'ordres') })
+  const warnings = await editor.problems()
+  assert.match(warnings.join(), /^11 netpol\/[a-z-]+$/)
+  await typeLine(editor, at(13, 18), '          protocol: TC', warnings)
+  await editor.wait(300)
+  assert.deepEqual(await editor.problems(), warnings)
+  editor.type('P', at(14, 22))
+  for (const milliseconds of [0, 300, 700]) {
+    await editor.wait(milliseconds)
+    assert.deepEqual(await editor.problems(), warnings)
+  }
+})
+
+test('A problem stays until the full check, even if the keystroke solves it', async () => {
+  const editor = await openEditor({ [URI]: POLICY.replace('users', '#users') })
+  const problems = await editor.problems()
+  assert.notDeepEqual(problems, [])
+  editor.type('', at(5, 4), URI, at(5, 5))
+  assert.deepEqual(await editor.problems(), problems)
+  await editor.wait(300)
+  assert.deepEqual(await editor.problems(), [])
+})
+
+test('A problem between two cursors stays while the user types', async () => {
+  const editor = await openEditor({ ...WORKLOAD, [URI]: networkPolicy('orders', 'ordres') })
+  const warnings = await editor.problems()
+  const keys = [at(13, 18), at(6, 17)].map(start => ({ range: { start, end: start }, text: '0' }))
+  editor.client.change(2, keys)
+  assert.deepEqual(await editor.problems(), warnings)
+})
+
+test('A mistake on a finished line appears while the next rule is typed', async () => {
+  const editor = await openEditor({ [URI]: POLICY })
+  editor.type('n', at(4, 11), URI, at(4, 12))
+  assert.deepEqual(await editor.problems(), [])
+  editor.type(' ', at(6, 19))
+  assert.deepEqual(await editor.problems(), await freshProblems(POLICY.replace('None', 'none')))
 })

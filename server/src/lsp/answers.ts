@@ -92,7 +92,7 @@ export function registerFileRequests({ answer, answerText, answerItem }: Request
     uriOfCodeLens,
     (text, lens) => resolveChangeLens(text, lens) ?? resolveCodeLens(text, lens),
   )
-  answerText(InlayHintRequest.type, [], handleInlayHints)
+  answerText(InlayHintRequest.type, [], handleInlayHints, 'finished text')
   answerText(ExplainRequest, null, handleExplain)
   answerText(AllowRequest, null, handleAllow)
   answerText(MarkerFixesRequest, [], handleMarkerFixes)

@@ -88,8 +88,7 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
   connection.onNotification(DidSaveTextDocumentNotification.type, params => {
     const { uri } = readTextDocument(params)
     if (typeof uri !== 'string') return
-    documents.typing.stop()
-    documents.finish(uri)
+    documents.typing.finish()
     if (isConfigurationUri(uri)) reloadConfigurations(session, updates)
   })
   connection.onNotification(DidCloseTextDocumentNotification.type, params => {
@@ -105,31 +104,41 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
   })
 }
 
-/** Returns what follows an edit: the edited file's problems at once, and everything else when no one is typing. */
+/**
+ * Returns the handler for an edit. The edited file is checked at once, and the other open files at the pause in typing.
+ * Held-back diagnostics and the workspace's problems follow when typing is finished.
+ */
 function createEditHandler(connection: Connection, session: Session, updates: Updates): (uri: string) => void {
   const { documents, workspaceProblems } = session
-  const editedUris = new Set<string>()
+  const { typing } = documents
+
+  function updateDiagnostics(): void {
+    // The publisher continues with the other open files. The typed file may have been closed since.
+    const document = documents.lastTyped() ?? documents.all()[0]
+    if (document) updates.publisher?.changed(document.uri)
+    refreshDiagnostics(connection, session)
+  }
 
   function updateOtherFiles(): void {
     updates.checkGoFiles()
-    // While a line is unfinished, the workspace's problems are not updated. `documents.onFinished` does that later.
-    if ([...editedUris].some(uri => documents.get(uri)?.writingLine === undefined)) workspaceProblems.update()
-    editedUris.clear()
     // Editors only ask again for the lenses of the edited file.
     if (documents.all().length > 1) refreshHints(connection, session)
   }
 
-  documents.typing.onPause(() => {
-    for (const uri of editedUris) updates.publisher?.changed(uri)
-    refreshDiagnostics(connection, session)
+  typing.onPause(() => {
+    if (!typing.isFinished()) updateDiagnostics()
     updateOtherFiles()
+  })
+  typing.onFinished(() => {
+    updateDiagnostics()
+    workspaceProblems.update()
   })
   return uri => {
     updates.publisher?.changed(uri)
-    editedUris.add(uri)
-    if (documents.typing.isActive()) return
+    if (typing.isActive()) return
     if (documents.all().length > 1) refreshDiagnostics(connection, session)
     updateOtherFiles()
+    workspaceProblems.update()
   }
 }
 
@@ -173,7 +182,7 @@ function reloadConfigurations({ host, workspace, scopes }: Session, { refreshAll
 
 /** Tells the client about results that became known after its requests were answered. */
 function handleBackgroundResults(connection: Connection, session: Session, updates: Updates): void {
-  const { client, documents, scopes, workspace, downloadCache, workspaceProblems } = session
+  const { client, scopes, workspace, downloadCache } = session
   workspace.onRead(updates.refreshAll)
   downloadCache.onChanged(updates.refreshAll)
   // A template or a kustomization can read a file with any name. Otherwise most of these events would be useless.
@@ -186,12 +195,6 @@ function handleBackgroundResults(connection: Connection, session: Session, updat
     // Configurations that come from the client are only known after the listing.
     if (configurationFor) scopes.forget()
     updates.checkGoFiles()
-  })
-  documents.onFinished(uri => {
-    updates.publisher?.changed(uri)
-    refreshDiagnostics(connection, session)
-    workspaceProblems.update()
-    refreshHints(connection, session)
   })
 }
 

@@ -2,7 +2,6 @@ import {
   type CancellationToken,
   type Connection,
   ErrorCodes,
-  InlayHintRequest,
   LSPErrorCodes,
   type ProtocolRequestType,
   type RequestType,
@@ -27,9 +26,10 @@ export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
 /**
  * How long a request waits for the related files. With `current files`, the default, it waits for a pause in typing,
  * and until their deployments are built. With `recent files`, it uses the previous build if a new one has to wait.
- * With `own text`, it never waits.
+ * With `own text`, it never waits. With `finished text`, it also waits until typing is finished, so that the editor
+ * keeps the previous answer while a line is half-typed.
  */
-type RelatedFilesNeed = 'current files' | 'recent files' | 'own text'
+type RelatedFilesNeed = 'finished text' | 'current files' | 'recent files' | 'own text'
 
 /** Answers requests while the server is running, unless they were canceled. `P` is not validated yet. */
 export interface Requests {
@@ -76,7 +76,8 @@ export function createRequestRouter(connection: Connection, session: Session, li
         throwIfCancelled(token)
         return session.progress.showRequest(type.method, token, workToken => handler(params, workToken))
       }
-      return needs === 'current files' && !hasPosition(type.method, params) ? runAfterPause(typing, run) : run()
+      if (needs === 'finished text') return runAfterTyping(typing, typing.whenFinished, run)
+      return needs === 'current files' && !hasPosition(params) ? runAfterTyping(typing, typing.whenPaused, run) : run()
     })
   }
   return {
@@ -103,20 +104,17 @@ export function createRequestRouter(connection: Connection, session: Session, li
   }
 }
 
-/**
- * A position only has a meaning in the text that the request was sent for. The data of an item can contain one. The range of
- * inlay hints is only the part that is in view.
- */
-const hasPosition = (method: string, params: unknown): boolean =>
-  method !== InlayHintRequest.method && isObject(params) && ['position', 'range', 'data'].some(key => key in params)
+/** A position only has a meaning in the text that the request was sent for. The data of an item can contain a position. */
+const hasPosition = (params: unknown): boolean =>
+  isObject(params) && ['position', 'range', 'data'].some(key => key in params)
 
 /**
- * Answers for the text at the next pause in typing, and starts again after an edit. A failure would make the client clear
- * its lenses or its answer for a moment.
+ * Answers for the text as it is after `wait`, and starts again after an edit. A failure would make the client clear its
+ * lenses, hints or answer for a moment.
  */
-async function runAfterPause<R>(typing: Typing, run: () => R | Promise<R>): Promise<R> {
+async function runAfterTyping<R>(typing: Typing, wait: () => Promise<void>, run: () => R | Promise<R>): Promise<R> {
   for (;;) {
-    if (typing.isActive()) await typing.whenPaused()
+    if (!typing.isFinished()) await wait()
     try {
       return await run()
     } catch (error) {
@@ -177,7 +175,7 @@ async function prepareOpenText(
  * and in a configuration that is not open. Both get an empty document.
  */
 function findDocument({ documents }: Session, uri: string): OpenDocument | undefined {
-  const emptyDocument = { uri, version: 0, revision: 0, writingLine: undefined, stream: () => ({ documents: [] }) }
+  const emptyDocument = { uri, version: 0, revision: 0, stream: () => ({ documents: [] }) }
   if (isGoFile(uri)) return emptyDocument
   return documents.get(uri) ?? (isConfigurationUri(uri) ? emptyDocument : undefined)
 }

@@ -36,8 +36,6 @@ describe('a file that was committed', () => {
 
   it('may not change an immutable field', async () => {
     await edit('attachRequired: true', 'attachRequired: false')
-    // The line that is being written has no problems yet.
-    await document.save()
     await eventually(() => assert.equal(errors(document).length, 1))
   })
 

@@ -33,8 +33,6 @@ export interface Checked {
   relatedDocuments: readonly { uri: string; document: YamlDocument }[]
   /** The revision of the related files. It is undefined if no rule asked for them, so that their changes do not matter. */
   revision: number | undefined
-  /** The line that the user was typing on. */
-  writingLine: number | undefined
 }
 
 /** The context of a check: the target cluster and the related files. */
@@ -50,8 +48,6 @@ export interface FileContext {
   locate: Locate
   /** The number of the latest change that can affect the problems of other documents. */
   revision: number
-  /** Returns the line of the document that the user is typing on. It is absent if no problems may be held back. */
-  writingIn?: ((document: YamlDocument) => number | undefined) | undefined
 }
 
 export type Checker = DocumentCache<Checked, FileContext>
@@ -61,7 +57,7 @@ export const createChecker = (converter: Converter, writer: DiagnosticWriter): C
 
 /**
  * Checks one YAML document, and returns its problems with what `isStillValid` needs to decide whether they can be
- * reused. Problems that only come from the line being typed are left out.
+ * reused.
  */
 function* checkDocument(
   { uri, streamDocument, fileContext, toClient, previousResult }: StandaloneDocument<FileContext, Checked>,
@@ -69,31 +65,21 @@ function* checkDocument(
 ): Task<Checked> {
   const { document } = streamDocument
   let dependsOnOtherDocuments = hasExpectations(document)
-  const allProblems = yield* findProblems(uri, streamDocument, fileContext, () => {
+  const problems = yield* findProblems(uri, streamDocument, fileContext, () => {
     dependsOnOtherDocuments = true
   })
   const revision = dependsOnOtherDocuments || fileContext.isIncomplete ? fileContext.revision : undefined
-  const writingLine = fileContext.writingIn?.(document)
-  const problems =
-    writingLine === undefined
-      ? allProblems
-      : yield* withoutUnfinishedProblems(uri, streamDocument, fileContext, writingLine, allProblems)
   const newDiagnostics = problems.map(problem => toDiagnostic(problem, toClient, writer))
   const isUnchanged = previousResult && isSameDiagnostics(previousResult.diagnostics, newDiagnostics)
   const diagnostics = isUnchanged ? previousResult.diagnostics : newDiagnostics
-  return { problems, diagnostics, relatedDocuments: documentsOfProblems(problems), revision, writingLine }
+  return { problems, diagnostics, relatedDocuments: documentsOfProblems(problems), revision }
 }
 
 /**
- * Whether a cached result still applies. It does not if the line being typed, a document that it depends on, or a
- * document that its problems refer to has changed.
+ * Whether a cached result still applies. It does not if a document that it depends on, or a document that its problems
+ * refer to, has changed.
  */
-function isStillValid(
-  checked: Checked,
-  { snapshot, revision, writingIn }: FileContext,
-  document: YamlDocument,
-): boolean {
-  if (checked.writingLine !== writingIn?.(document)) return false
+function isStillValid(checked: Checked, { snapshot, revision }: FileContext): boolean {
   if (checked.revision !== undefined && checked.revision !== revision) return false
   return checked.relatedDocuments.every(
     related => isDownloaded(related.uri, snapshot) || snapshot.sourceDocument(related.uri, related.document),
@@ -104,12 +90,12 @@ function isStillValid(
 const isDownloaded = (uri: string, snapshot: Snapshot): boolean =>
   snapshot.project().fileAt(resolvePath(uri))?.download !== undefined
 
-/** Leaves out the problems that only exist because the user has not finished typing a line. */
-function* withoutUnfinishedProblems(
+/** Leaves out the problems that only exist because the user has not finished typing a line of the document. */
+export function* withoutUnfinishedProblems(
   uri: string,
   streamDocument: StreamDocument,
   { options, old, snapshot }: FileContext,
-  writingLine: number,
+  typedLine: number,
   problems: Problem[],
 ): Task<Problem[]> {
   const { text, format } = streamDocument.document
@@ -119,7 +105,7 @@ function* withoutUnfinishedProblems(
   const fileContext = { options, old, snapshot, isIncomplete: true }
   const checkVariant = (variant: string) =>
     findProblems(uri, { ...streamDocument, document: parseDocument(variant, { templates: true, format }) }, fileContext)
-  return yield* findFinishedProblems(text, writingLine, problems, checkVariant)
+  return yield* findFinishedProblems(text, typedLine, problems, checkVariant)
 }
 
 const isSameDiagnostics = (a: readonly Diagnostic[], b: readonly Diagnostic[]): boolean =>

@@ -1,6 +1,7 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import type { CheckOptions } from '../../api/problem.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import type { StreamDocument } from '../../yaml/document.ts'
 import type { Client } from '../client.ts'
 import { documentAtLine } from '../convert.ts'
 import type { OpenDocument, OpenDocuments } from '../files/documents.ts'
@@ -8,11 +9,17 @@ import type { Workspace } from '../files/workspace.ts'
 import type { FileSettings } from '../scopes.ts'
 import { runCancellable } from '../turn.ts'
 import type { Checked, Checker, FileContext } from './checker.ts'
-import { createChecker, createFileContext, fileContextWithoutBuild, type LookupSources } from './checker.ts'
+import {
+  createChecker,
+  createFileContext,
+  fileContextWithoutBuild,
+  type LookupSources,
+  withoutUnfinishedProblems,
+} from './checker.ts'
 import { limitDiagnostics } from './most-diagnostics.ts'
 import { moveDiagnostics } from './place-diagnostic.ts'
 import type { DiagnosticWriter } from './to-diagnostic.ts'
-import { type DocumentDiagnostics, updateDiagnostics } from './while-typing.ts'
+import { type DocumentDiagnostics, keepVisible, updateAfterKeystroke } from './while-typing.ts'
 
 /** The problems of a file in one of its states. */
 export interface Report {
@@ -20,12 +27,6 @@ export interface Report {
   /** Equal for reports with the same problems for the same text. */
   id: string
   items: Diagnostic[]
-}
-
-/** The result of the last check of a file with all related files. */
-interface FullCheck {
-  documents: DocumentDiagnostics[]
-  writingIn: FileContext['writingIn']
 }
 
 interface Sources extends LookupSources {
@@ -50,80 +51,122 @@ const acceptsLaterProblems = ({ pullsDiagnostics, refreshes }: Client): boolean 
 
 /**
  * Creates the reports on the problems of open files. If the client accepts later updates, a report does not wait for a
- * pause in typing, and holds back problems of the line being typed.
+ * pause in typing, and holds back new problems of the line being typed.
  */
 export function createDiagnosticReports(client: Client, sources: Sources): Reports {
-  const { workspace, checker, documents } = sources
+  const { documents } = sources
   const canSendLater = acceptsLaterProblems(client)
-  const lastReports = new Map<string, { id: string; items: readonly Diagnostic[][] }>()
-  const fullChecks = new Map<string, FullCheck>()
-  // Its results must not replace those with the related files.
-  const standaloneChecker = createChecker(sources.converter, sources.writer)
-  const toFileDiagnostics = createDiagnosticMover()
+  const lastReports = new Map<string, { id: string; checked: readonly DocumentDiagnostics[] }>()
+  const { checkAfterKeystroke, checkWithRelatedFiles } = createFileChecks(sources)
   let lastId = 0
 
   /** The report has the id of the last one if the problems are the same. */
-  function toReport({ uri, version }: OpenDocument, lists: readonly Diagnostic[][]): Report {
-    const items = lists.filter(({ length }) => length > 0)
-    const lastReport = lastReports.get(uri)
-    const id = lastReport && areSameDiagnostics(lastReport.items, items) ? lastReport.id : String(++lastId)
-    lastReports.set(uri, { id, items })
-    return { version, id, items: limitDiagnostics(items.flat()) }
+  function toReport({ uri, version }: OpenDocument, checked: readonly DocumentDiagnostics[]): Report {
+    const lists = listVisible(checked)
+    const last = lastReports.get(uri)
+    const id = last && areSameDiagnostics(listVisible(last.checked), lists) ? last.id : String(++lastId)
+    lastReports.set(uri, { id, checked })
+    return { version, id, items: limitDiagnostics(lists.flat()) }
   }
 
-  function checkWhileTyping(document: OpenDocument, options: CheckOptions, last: FullCheck): Task<Diagnostic[][]> {
-    const withoutBuild = fileContextWithoutBuild(sources, document.uri, options)
-    const writingIn = { before: last.writingIn, now: createWritingLineFinder(document) }
-    return updateDiagnostics(last.documents, document.stream().documents, function* (streamDocument, version) {
-      const fileContext = { ...withoutBuild, writingIn: writingIn[version] }
-      const checked = yield* standaloneChecker.getTask(document.uri, streamDocument, fileContext)
-      return toFileDiagnostics(checked, streamDocument.line, fileContext)
-    })
-  }
+  /** The state that decides how a file is checked. A running check is outdated when any part of it changes. */
+  const readState = ({ uri, revision }: OpenDocument) => ({
+    revision,
+    typedLine: canSendLater ? documents.typedLineIn(uri) : undefined,
+    isKeystroke: canSendLater && documents.typing.isActive() && lastReports.has(uri),
+  })
 
-  function* checkFile(document: OpenDocument, options: CheckOptions): Task<FullCheck> {
-    const fileContext = {
-      ...createFileContext(sources, document.uri, options),
-      ...(canSendLater && { writingIn: createWritingLineFinder(document) }),
+  /** Returns undefined if the check became outdated. */
+  async function check(document: OpenDocument, options: CheckOptions, isStale: () => boolean) {
+    const { revision, typedLine, isKeystroke } = readState(document)
+    const mustStop = () => {
+      const now = readState(document)
+      return isStale() || now.revision !== revision || now.typedLine !== typedLine || now.isKeystroke !== isKeystroke
     }
-    const checkedDocuments = yield* mapTask(document.stream().documents, function* (streamDocument) {
-      const checked = yield* checker.getTask(document.uri, streamDocument, fileContext)
-      return { streamDocument, diagnostics: toFileDiagnostics(checked, streamDocument.line, fileContext) }
-    })
-    return { documents: checkedDocuments, writingIn: fileContext.writingIn }
-  }
-
-  /** Returns undefined if it was stopped. */
-  async function checkWithRelatedFiles(document: OpenDocument, options: CheckOptions, mustStop: () => boolean) {
-    if (!(await workspace.whenBuilt(document.uri, mustStop))) return undefined
-    const fullCheck = await runCancellable(checkFile(document, options), mustStop)
-    if (!fullCheck || mustStop()) return undefined
-    fullChecks.set(document.uri, fullCheck)
-    return fullCheck.documents.map(({ diagnostics }) => diagnostics)
+    const input = { document, options, typedLine, previous: lastReports.get(document.uri)?.checked ?? [] }
+    if (!isKeystroke && !(await sources.workspace.whenBuilt(document.uri, mustStop))) return undefined
+    const checked = await runCancellable(
+      isKeystroke ? checkAfterKeystroke(input) : checkWithRelatedFiles(input),
+      mustStop,
+    )
+    return checked && !mustStop() ? toReport(document, checked) : undefined
   }
 
   return {
     async make(document, { options, isDisabled }, isStale) {
       if (isDisabled) return toReport(document, [])
-      const findCheckToUpdate = () =>
-        canSendLater && documents.typing.isActive() ? fullChecks.get(document.uri) : undefined
       while (!isStale()) {
-        const { revision } = document
-        const lastCheck = findCheckToUpdate()
-        const isOutdated = () => isStale() || document.revision !== revision
-        const lists = lastCheck
-          ? await runCancellable(checkWhileTyping(document, options, lastCheck), isOutdated)
-          : await checkWithRelatedFiles(document, options, () => isOutdated() || findCheckToUpdate() !== undefined)
-        if (lists && !isOutdated()) return toReport(document, lists)
+        const report = await check(document, options, isStale)
+        if (report) return report
       }
       return undefined
     },
-    forget(uri) {
-      lastReports.delete(uri)
-      fullChecks.delete(uri)
-    },
+    forget: uri => void lastReports.delete(uri),
   }
 }
+
+interface CheckInput {
+  document: OpenDocument
+  options: CheckOptions
+  /** The line whose new problems are held back. */
+  typedLine: number | undefined
+  /** The diagnostics of the file's previous report. */
+  previous: readonly DocumentDiagnostics[]
+}
+
+/** Creates the two checks of an open file: the quick check after a keystroke, and the full check. */
+function createFileChecks(sources: Sources) {
+  // Its results must not replace the results with the related files.
+  const standaloneChecker = createChecker(sources.converter, sources.writer)
+  const toFileDiagnostics = createDiagnosticMover()
+
+  /** Checks one YAML document, and separates the diagnostics that the line being typed causes. */
+  function* checkDocument(
+    { document: { uri, stream }, typedLine }: CheckInput,
+    streamDocument: StreamDocument,
+    checker: Checker,
+    fileContext: FileContext,
+  ): Task<DocumentDiagnostics> {
+    const checked = yield* checker.getTask(uri, streamDocument, fileContext)
+    const diagnostics = toFileDiagnostics(checked, streamDocument.line, fileContext)
+    if (typedLine === undefined || documentAtLine(stream(), typedLine)?.document !== streamDocument.document)
+      return { streamDocument, visible: diagnostics, heldBack: [] }
+    const line = typedLine - streamDocument.line
+    const finished = new Set(yield* withoutUnfinishedProblems(uri, streamDocument, fileContext, line, checked.problems))
+    const isFinished = checked.problems.map(problem => finished.has(problem))
+    return {
+      streamDocument,
+      visible: diagnostics.filter((_, index) => isFinished[index]),
+      heldBack: diagnostics.filter((_, index) => !isFinished[index]),
+    }
+  }
+
+  function checkAfterKeystroke(input: CheckInput): Task<DocumentDiagnostics[]> {
+    const { document, options, previous } = input
+    const fileContext = fileContextWithoutBuild(sources, document.uri, options)
+    return updateAfterKeystroke(previous, document.stream().documents, {
+      now: streamDocument => checkDocument(input, streamDocument, standaloneChecker, fileContext),
+      *before(streamDocument) {
+        const checked = yield* standaloneChecker.getTask(document.uri, streamDocument, fileContext)
+        return toFileDiagnostics(checked, streamDocument.line, fileContext)
+      },
+    })
+  }
+
+  function* checkWithRelatedFiles(input: CheckInput): Task<DocumentDiagnostics[]> {
+    const { document, options, typedLine, previous } = input
+    const fileContext = createFileContext(sources, document.uri, options)
+    const checked = yield* mapTask(document.stream().documents, streamDocument =>
+      checkDocument(input, streamDocument, sources.checker, fileContext),
+    )
+    return typedLine === undefined ? checked : keepVisible(previous, checked)
+  }
+
+  return { checkAfterKeystroke, checkWithRelatedFiles }
+}
+
+const listVisible = (checked: readonly DocumentDiagnostics[]): Diagnostic[][] =>
+  checked.map(({ visible }) => visible).filter(({ length }) => length > 0)
 
 /** Converts diagnostics to the lines of the file. It keeps the results, because an edit does not move most documents. */
 function createDiagnosticMover(): (checked: Checked, line: number, fileContext: FileContext) => Diagnostic[] {
@@ -135,16 +178,6 @@ function createDiagnosticMover(): (checked: Checked, line: number, fileContext: 
     moved.set(checked.diagnostics, { line, items })
     return items
   }
-}
-
-/**
- * Returns a function that finds the line being typed, counted from its document's first line. For the file's other
- * documents, that function returns undefined.
- */
-function createWritingLineFinder({ writingLine, stream }: OpenDocument): FileContext['writingIn'] {
-  if (writingLine === undefined) return () => undefined
-  const edited = documentAtLine(stream(), writingLine)
-  return document => (edited?.document === document ? writingLine - edited.line : undefined)
 }
 
 /**

@@ -1,9 +1,10 @@
 /**
- * The problems of a file between two pauses in typing. The edited document is checked alone, and what the other files made of
- * its problems at the last pause moves with its lines.
+ * Decides which diagnostics of a file are visible until typing is finished. A visible diagnostic on an unedited line
+ * stays until a full check removes it. A new diagnostic is held back if the line being typed causes it.
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
+import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { splitLinesWithBreaks } from '../edited-text.ts'
@@ -12,54 +13,83 @@ import { moveRange } from './to-diagnostic.ts'
 /** A document and its diagnostics, in the lines of the file. */
 export interface DocumentDiagnostics {
   streamDocument: StreamDocument
-  diagnostics: Diagnostic[]
+  visible: Diagnostic[]
+  heldBack: Diagnostic[]
 }
 
-/** Checks a document without the other files, as it was at the last pause or as it is now. */
-type CheckAlone = (streamDocument: StreamDocument, version: 'before' | 'now') => Task<Diagnostic[]>
+/** Checks a document without the other files, as it was in the previous report or as it is now. */
+export interface StandaloneCheck {
+  before(streamDocument: StreamDocument): Task<Diagnostic[]>
+  now(streamDocument: StreamDocument): Task<DocumentDiagnostics>
+}
 
-/** Returns a list of diagnostics for each document. The first edited document has those of all edited ones. */
-export function* updateDiagnostics(
-  before: readonly DocumentDiagnostics[],
+/** Updates the previous report after a keystroke. Only the edited documents are checked, and the others are moved. */
+export function* updateAfterKeystroke(
+  previous: readonly DocumentDiagnostics[],
   documents: readonly StreamDocument[],
-  checkAlone: CheckAlone,
-): Task<Diagnostic[][]> {
-  const checkedBefore = new Map(before.map(checked => [checked.streamDocument.document, checked]))
-  const present = new Set(documents.map(({ document }) => document))
-  const replaced = before.filter(({ streamDocument }) => !present.has(streamDocument.document))
-  const edited = documents.filter(({ document }) => !checkedBefore.has(document))
-  const ofEdited = yield* checkEdited(replaced, edited, checkAlone)
-  return documents.map(streamDocument => {
-    const unchanged = checkedBefore.get(streamDocument.document)
-    if (unchanged) return moveAll(unchanged.diagnostics, streamDocument.line - unchanged.streamDocument.line)
-    return streamDocument === edited[0] ? ofEdited : []
+  check: StandaloneCheck,
+): Task<DocumentDiagnostics[]> {
+  const { previousByDocument, replaced, edited, follow } = compareDocuments(previous, documents)
+  const stillVisible = replaced.flatMap(({ visible }) => visible).flatMap(follow)
+  const refuted = (yield* mapTask(replaced, old => findRefuted(old, check))).flat().flatMap(follow)
+  return yield* mapTask(documents, function* (streamDocument) {
+    const unchanged = previousByDocument.get(streamDocument.document)
+    if (unchanged) return moveDocument(unchanged, streamDocument)
+    const kept = stillVisible.filter(
+      ({ range }) => edited.findLast(({ line }) => line <= range.start.line) === streamDocument,
+    )
+    const { visible, heldBack } = yield* check.now(streamDocument)
+    const known = [...kept, ...refuted]
+    return { streamDocument, visible: [...kept, ...subtract(visible, known)], heldBack: subtract(heldBack, known) }
   })
 }
 
-/**
- * Other files can add a problem, such as a missing role. They can also take one away, such as that of a disable comment that
- * seems unused.
- */
-function* checkEdited(
-  replaced: readonly DocumentDiagnostics[],
-  edited: readonly StreamDocument[],
-  checkAlone: CheckAlone,
-): Task<Diagnostic[]> {
+/** Corrects the result of a full check, so that it does not hold back a diagnostic that is already visible. */
+export function keepVisible(
+  previous: readonly DocumentDiagnostics[],
+  current: readonly DocumentDiagnostics[],
+): DocumentDiagnostics[] {
+  const documents = current.map(({ streamDocument }) => streamDocument)
+  const { previousByDocument, replaced, follow } = compareDocuments(previous, documents)
+  return current.map(checked => {
+    const { streamDocument, visible, heldBack } = checked
+    if (heldBack.length === 0) return checked
+    const unchanged = previousByDocument.get(streamDocument.document)
+    const wasVisible = unchanged
+      ? moveDocument(unchanged, streamDocument).visible
+      : replaced.flatMap(old => old.visible).flatMap(follow)
+    const stillHeldBack = subtract(heldBack, wasVisible)
+    return { streamDocument, visible: [...visible, ...subtract(heldBack, stillHeldBack)], heldBack: stillHeldBack }
+  })
+}
+
+/** Finds the documents that were edited since the previous report. `follow` moves a diagnostic of a replaced document. */
+function compareDocuments(previous: readonly DocumentDiagnostics[], documents: readonly StreamDocument[]) {
+  const previousByDocument = new Map(previous.map(checked => [checked.streamDocument.document, checked]))
+  const present = new Set(documents.map(({ document }) => document))
+  const replaced = previous.filter(({ streamDocument }) => !present.has(streamDocument.document))
+  const edited = documents.filter(({ document }) => !previousByDocument.has(document))
   const oldDocuments = replaced.map(({ streamDocument }) => streamDocument)
-  const follow = createEditFollower(oldDocuments, edited)
-  const withOtherFiles = replaced.flatMap(({ diagnostics }) => diagnostics)
-  const aloneBefore = (yield* mapTask(oldDocuments, streamDocument => checkAlone(streamDocument, 'before'))).flat()
-  const added = subtract(withOtherFiles, aloneBefore).flatMap(follow)
-  const takenAway = subtract(aloneBefore, withOtherFiles).flatMap(follow)
-  const alone = (yield* mapTask(edited, streamDocument => checkAlone(streamDocument, 'now'))).flat()
-  return [...subtract(alone, [...takenAway, ...added]), ...added]
+  return { previousByDocument, replaced, edited, follow: createEditFollower(oldDocuments, edited) }
+}
+
+/** Finds the diagnostics that a document only has without the other files, such as a disable comment that seems unused. */
+function* findRefuted(
+  { streamDocument, visible, heldBack }: DocumentDiagnostics,
+  check: StandaloneCheck,
+): Task<Diagnostic[]> {
+  return subtract(yield* check.before(streamDocument), [...visible, ...heldBack])
 }
 
 function subtract(diagnostics: readonly Diagnostic[], others: readonly Diagnostic[]): Diagnostic[] {
-  const identify = ({ code, range: { start }, message }: Diagnostic) =>
-    `${code} ${start.line}:${start.character} ${message}`
+  const identify = ({ code, range: { start } }: Diagnostic) => `${code} ${start.line}:${start.character}`
   const otherIds = new Set(others.map(identify))
   return diagnostics.filter(diagnostic => !otherIds.has(identify(diagnostic)))
+}
+
+function moveDocument(unchanged: DocumentDiagnostics, streamDocument: StreamDocument): DocumentDiagnostics {
+  const lines = streamDocument.line - unchanged.streamDocument.line
+  return { streamDocument, visible: moveAll(unchanged.visible, lines), heldBack: moveAll(unchanged.heldBack, lines) }
 }
 
 /** Returns a function that moves a diagnostic to where its first line is now. It returns none if that line was edited. */
@@ -86,7 +116,7 @@ const listLines = ({ document, line }: StreamDocument): Line[] =>
     .filter(text => text !== '')
     .map((text, i) => ({ text: text.trimEnd(), number: line + i }))
 
-/** Maps the numbers of the lines that are the same at the start and at the end. */
+/** Maps the old numbers of the unedited lines to their new numbers. */
 function matchLines(before: readonly Line[], after: readonly Line[]): Map<number, number> {
   const matches = new Map<number, number>()
   const shorterLength = Math.min(before.length, after.length)
@@ -96,9 +126,21 @@ function matchLines(before: readonly Line[], after: readonly Line[]): Map<number
     matches.set(oldLine.number, newLine.number)
     return true
   }
-  for (let index = 0; match(index); index++);
-  for (let index = -1; match(index); index--);
-  return matches
+  let head = 0
+  while (match(head)) head++
+  let tail = 0
+  while (match(-1 - tail)) tail++
+  const middleOf = (lines: readonly Line[]) => lines.slice(head, lines.length - tail)
+  return new Map([...matches, ...matchByText(middleOf(before), middleOf(after))])
+}
+
+/** Matches lines with the same text in their order. It finds the unedited lines between two edits, as with several cursors. */
+function matchByText(before: readonly Line[], after: readonly Line[]): [number, number][] {
+  const candidatesByText = groupBy(after.toReversed(), ({ text }) => text)
+  return before.flatMap(({ text, number }): [number, number][] => {
+    const newLine = candidatesByText.get(text)?.pop()
+    return newLine ? [[number, newLine.number]] : []
+  })
 }
 
 /** The places in other documents stay as they are until the pause. */

@@ -11,10 +11,6 @@ export interface OpenDocument {
   version: number
   /** A unique number for every state of every file, to detect changes. */
   revision: number
-  /** The line that the user is typing on. Problems that only come from its being unfinished are held back. */
-  readonly writingLine: number | undefined
-  /** The line that got suggestions last. */
-  suggestedAt?: number
   /** Parses the pending edits. Documents that are the same in `saved`, the file on disk, are not parsed again. */
   stream(saved?: YamlStream): YamlStream
 }
@@ -30,27 +26,15 @@ export interface OpenDocuments {
    * messages decides.
    */
   change(uri: string, version: number, changes: readonly unknown[]): boolean
-  /**
-   * Ends the typing on `writingLine`, because the user has saved the file, or has moved the cursor to another `line`.
-   */
-  finish(uri: string, line?: number): void
-  onFinished(listener: (uri: string) => void): void
+  /** The line of the last keystroke, until typing is finished. New problems that it causes are held back. */
+  typedLineIn(uri: string): number | undefined
+  /** The file that got the last keystroke, if it is still open. */
+  lastTyped(): OpenDocument | undefined
   close(uri: string): void
 }
 
 interface EditableDocument extends OpenDocument {
-  lines: TypingLines | undefined
   edit(change: TextChange): void
-}
-
-/**
- * The lines that the user has not finished typing.
- * `line` was typed on last. `from` and `to` enclose the accepted suggestion that it belongs to, or else only that line.
- */
-interface TypingLines {
-  line: number
-  from: number
-  to: number
 }
 
 /**
@@ -59,88 +43,76 @@ interface TypingLines {
  */
 export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDocuments {
   const open = new Map<string, EditableDocument>()
-  const listeners: ((uri: string) => void)[] = []
-  let lastRevision = 0
   const typing = createTyping()
+  let lastRevision = 0
+  let lastKeystroke: { uri: string; line: number } | undefined
+
+  const typedLineIn = (uri: string) =>
+    !typing.isFinished() && lastKeystroke?.uri === uri ? lastKeystroke.line : undefined
+
+  function pressKey(document: OpenDocument, line: number): void {
+    lastKeystroke = { uri: document.uri, line }
+    typing.pressKey(() => hasSyntaxErrorAt(document, line))
+  }
+
   return {
     typing,
+    typedLineIn,
+    lastTyped: () => lastKeystroke && open.get(lastKeystroke.uri),
     get: uri => open.get(uri),
     all: () => [...open.values()],
     open(uri, version, text) {
-      // VS Code starts the server while the first line of a new file is being written.
-      const isTypingFirstLine = version > 1 && !/[\r\n]/.test(text)
-      const lines = isTypingFirstLine ? { line: 0, from: 0, to: 0 } : undefined
-      open.set(uri, {
-        uri,
-        version,
-        revision: ++lastRevision,
-        lines,
-        ...createEditableText(text, units),
-        get writingLine() {
-          return this.lines?.line
-        },
-      })
+      const document = { uri, version, revision: ++lastRevision, ...createEditableText(text, units) }
+      open.set(uri, document)
+      // VS Code starts the server while the first line of a new file is being typed.
+      if (version > 1 && !/[\r\n]/.test(text)) pressKey(document, 0)
     },
     change(uri, version, changes) {
       const document = open.get(uri)
       if (!document) return false
-      for (const change of changes) if (isTextChange(change)) document.edit(change)
+      const textChanges = changes.filter(isTextChange)
+      for (const change of textChanges) document.edit(change)
       document.version = version
       document.revision = ++lastRevision
-      document.lines = findTypingLines(changes, document)
-      if (document.lines) typing.pressKey(() => isTypingInSyntaxError(document))
-      else typing.stop()
+      const line = findTypedLine(textChanges, typedLineIn(uri))
+      if (line === undefined) typing.finish()
+      else pressKey(document, line)
       return true
     },
-    finish(uri, line) {
-      const document = open.get(uri)
-      if (!document?.lines || (line !== undefined && isTypingLine(line, document.lines))) return
-      document.lines = undefined
-      for (const listener of listeners) listener(uri)
-    },
-    onFinished: listener => void listeners.push(listener),
     close: uri => void open.delete(uri),
   }
 }
 
-/** Typing inserts characters on one line, or a line break with the indentation that the editor adds. */
-const TYPED = /^[^\r\n]*$|^(?:\r\n|\r|\n)[ \t]*(?:- )?$/
-
 /**
- * Finds the lines that the user is still writing. This is a heuristic, because editors do not say where a change comes
- * from. Typed text and accepted suggestions count as unfinished, and pasted or generated text as finished.
+ * Returns the line that the changes were typed on, or undefined for pasted text and applied fixes. This is a heuristic,
+ * because editors do not say where a change comes from. A fix that looks like a keystroke only waits like a keystroke.
  */
-function findTypingLines(
-  changes: readonly unknown[],
-  { lines: previous, suggestedAt }: EditableDocument,
-): TypingLines | undefined {
-  // Editors send the lowest change first. The other changes of the same key press only remove spaces.
-  const [change] = changes
-  if (!isTextChange(change) || !change.range) return undefined
-  const { start, end } = change.range
-  if (TYPED.test(change.text)) {
-    const line = start.line + (/^[\r\n]/.test(change.text) ? 1 : 0)
-    // A suggestion can have several places to fill in, and the user goes from one to the next.
-    return previous && line === start.line && isTypingLine(line, previous)
-      ? { ...previous, line }
-      : { line, from: line, to: line }
-  }
-  // A suggestion replaces the word that was typed for it.
-  const isAcceptedSuggestion =
-    previous !== undefined &&
-    start.line === end.line &&
-    isTypingLine(start.line, previous) &&
-    (start.character < end.character || start.line === suggestedAt)
-  const addedLines = change.text.split('\n').length - 1
-  return isAcceptedSuggestion ? { line: start.line, from: previous.from, to: previous.to + addedLines } : undefined
+function findTypedLine(changes: readonly TextChange[], previousLine: number | undefined): number | undefined {
+  // Editors send the lowest change first. The other changes of the same keystroke remove spaces, or are at other cursors.
+  const [first, ...others] = changes
+  if (!first?.range || !others.every(isKeystroke)) return undefined
+  const { start, end } = first.range
+  if (isKeystroke(first)) return start.line + (/^[\r\n]/.test(first.text) ? 1 : 0)
+  // An accepted suggestion replaces the word that was just typed for it.
+  const isSuggestion = start.line === previousLine && end.line === previousLine && start.character < end.character
+  return isSuggestion ? previousLine : undefined
 }
 
-function isTypingInSyntaxError({ writingLine, stream }: OpenDocument): boolean {
-  const edited = writingLine === undefined ? undefined : documentAtLine(stream(), writingLine)
+/** A key inserts one character, a pair that the editor closes, indentation, or a line break with indentation. */
+const KEYSTROKE_TEXT = /^(?:.|\[\]|\{\}|\(\)|""|''|[ \t]*|(?:\r\n|\r|\n)[ \t]*(?:- )?)$/u
+
+/** Whether one key can cause a change. A key replaces text within a line, or joins two lines. */
+function isKeystroke({ range, text }: TextChange): boolean {
+  if (!range || !KEYSTROKE_TEXT.test(text)) return false
+  const { start, end } = range
+  const joinsLines = end.line === start.line + 1 && end.character === 0 && start.character > 0
+  return start.line === end.line || joinsLines
+}
+
+function hasSyntaxErrorAt({ stream }: OpenDocument, line: number): boolean {
+  const edited = documentAtLine(stream(), line)
   return edited !== undefined && edited.document.problems.length > 0
 }
-
-const isTypingLine = (line: number, { from, to }: TypingLines): boolean => from <= line && line <= to
 
 function isTextChange(change: unknown): change is TextChange {
   if (!isObject(change) || typeof change.text !== 'string') return false

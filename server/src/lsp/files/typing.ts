@@ -1,49 +1,79 @@
 /**
- * While the user types, only the edited document is checked. After a pause, everything. So the cost of a key does not
- * grow with the repository.
+ * Tracks the time since the last keystroke. While keystrokes arrive, only the edited document is checked, so the cost of
+ * a keystroke does not grow with the repository. At the pause, all files are checked. When typing is finished, no
+ * diagnostic is held back anymore. The server cannot see the cursor, so only time decides.
  */
 export interface Typing {
+  /** True from a keystroke until the pause. */
   isActive(): boolean
-  /** Starts typing, or puts off its pause. `hasSyntaxError` is about the edited document, and is only called later. */
+  isFinished(): boolean
+  /** Restarts both delays. `hasSyntaxError` is about the edited document, and is only called when the pause is due. */
   pressKey(hasSyntaxError: () => boolean): void
-  /** Pauses at once, because the user has done something else, such as saving or pasting. */
-  stop(): void
-  /** Resolves at once if no one is typing. */
+  /** Pauses and finishes at once, because the user has done something else, such as saving or pasting. */
+  finish(): void
+  /** Resolves at once if typing is not active. */
   whenPaused(): Promise<void>
+  /** Resolves at once if typing is finished. */
+  whenFinished(): Promise<void>
   onPause(listener: () => void): void
+  onFinished(listener: () => void): void
 }
 
 /** Most people type the next key of a word sooner than this. */
 const PAUSE_MS = 300
 
-/** A key without its colon is a syntax error. All answers about the document would change, and soon change back. */
-const FURTHER_PAUSE_WITH_ERROR_MS = 2_000
+/** The longest time after a keystroke for which anything is held back. */
+const FINISH_MS = 1_000
 
 export function createTyping(): Typing {
-  const listeners: (() => void)[] = []
-  const waiting: (() => void)[] = []
-  let timer: ReturnType<typeof setTimeout> | undefined
+  const pause = createDelay()
+  const end = createDelay()
 
-  function stop(): void {
-    if (timer === undefined) return
-    clearTimeout(timer)
-    timer = undefined
-    for (const listener of [...waiting.splice(0), ...listeners]) listener()
+  function finish(): void {
+    // Both delays end before any listener runs, so that no listener sees a pause that still holds diagnostics back.
+    for (const listener of [...pause.end(), ...end.end()]) listener()
   }
 
   return {
-    isActive: () => timer !== undefined,
+    isActive: pause.isRunning,
+    isFinished: () => !end.isRunning(),
     pressKey(hasSyntaxError) {
-      clearTimeout(timer)
-      timer = setTimeout(() => {
-        if (hasSyntaxError()) timer = setTimeout(stop, FURTHER_PAUSE_WITH_ERROR_MS)
-        else stop()
-      }, PAUSE_MS)
+      // A key without its colon is a syntax error. A full check would discard the document's results for a moment, so
+      // the pause lasts until typing is finished.
+      pause.restart(PAUSE_MS, () => {
+        if (!hasSyntaxError()) for (const listener of pause.end()) listener()
+      })
+      end.restart(FINISH_MS, finish)
     },
-    stop,
-    async whenPaused() {
+    finish,
+    whenPaused: pause.whenEnded,
+    whenFinished: end.whenEnded,
+    onPause: pause.onEnd,
+    onFinished: end.onEnd,
+  }
+}
+
+/** Creates a delay that can be restarted and awaited. It runs until `end` is called, also after its timer has fired. */
+function createDelay() {
+  const listeners: (() => void)[] = []
+  const waiting: (() => void)[] = []
+  let timer: ReturnType<typeof setTimeout> | undefined
+  return {
+    isRunning: (): boolean => timer !== undefined,
+    restart(milliseconds: number, onDue: () => void): void {
+      clearTimeout(timer)
+      timer = setTimeout(onDue, milliseconds)
+    },
+    /** Returns the callbacks to notify. There are none if the delay was not running. */
+    end(): (() => void)[] {
+      if (timer === undefined) return []
+      clearTimeout(timer)
+      timer = undefined
+      return [...waiting.splice(0), ...listeners]
+    },
+    async whenEnded(): Promise<void> {
       if (timer !== undefined) await new Promise<void>(resolve => waiting.push(resolve))
     },
-    onPause: listener => void listeners.push(listener),
+    onEnd: (listener: () => void): void => void listeners.push(listener),
   }
 }

@@ -51,8 +51,6 @@ interface ActionData {
  */
 export function* handleCodeActions(text: OpenText, params: CodeActionParams): Task<CodeAction[]> {
   const range = readRangeParam(params)
-  // Editors ask for actions whenever the cursor moves, which tells that the user has left the line that was being typed.
-  text.session.documents.finish(text.uri, range.start.line)
   const actions: CodeAction[] = []
   for (const pending of yield* listActions(text, range, readKindFilter(params))) {
     const { title, kind, located, preferred } = pending
@@ -210,14 +208,17 @@ const toFileEdit = ({ range, newText }: TextEdit, { streamDocument }: LocatedPro
   newText,
 })
 
-/** Offers a comment that disables a rule, once for each rule and line. */
+/**
+ * Offers a comment that disables a rule, once for each rule and line. It is not offered if kube-apiserver or kubectl
+ * rejects the object, because the comment would only hide that.
+ */
 function offerSuppressions(problems: readonly LocatedProblem[]): PendingAction[] {
   const offered = new Set<string>()
   return problems.flatMap(located => {
     const edit = createSuppressionEdit(located)
-    const { rule, tags } = located.problem
+    const { rule, tags, apiServer } = located.problem
     const key = `${rule} ${located.diagnostic.range.start.line}`
-    if (!edit || offered.has(key) || tags?.includes('consequence')) return []
+    if (!edit || offered.has(key) || tags?.includes('consequence') || apiServer?.fatal) return []
     offered.add(key)
     const edits = () => flatMapTask([edit], commentEdit => [toFileEdit(commentEdit, located)])
     return [{ ...createQuickFix(`Disable ${rule} for this line`, located), edits }]

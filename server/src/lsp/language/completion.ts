@@ -41,8 +41,6 @@ export function handleCompletion(text: OpenText, params: unknown): CompletionLis
   const position = session.converter.position(stream, clientPosition)
   if (!wantsSuggestions(params, stream, position)) return { isIncomplete: false, items: [] }
   const completions = completeAtPosition(uri, stream, position, features)
-  // The line is remembered, so that the next edit on it can be recognized as an accepted suggestion.
-  if (completions.length > 0) document.suggestedAt = clientPosition.line
   // The client filters a list itself. One that is too long to send has to be filtered here.
   const isTooLong = completions.length > DISPLAY_LIMITS.entries
   const line = streamLineText(stream, position.line)

@@ -7,12 +7,12 @@ import type { OpenText } from '../session.ts'
 
 /** Answers textDocument/inlayHint with the hints in a range. There are none if the setting inlayHints is false. */
 export function* handleInlayHints(text: OpenText, params: unknown): Task<InlayHint[]> {
-  const { session, document, uri, stream, scope, features } = text
+  const { session, uri, stream, scope, features } = text
   const { converter } = session
   const range = converter.range(stream, readRangeParam(params))
   if (scope.settings.inlayHints === false) return []
   const deployed = yield* openChartDeployment(text)
-  const hints = yield* findInlayHints(uri, stream, range, { ...features, deployed }, document.writingLine)
+  const hints = yield* findInlayHints(uri, stream, range, { ...features, deployed })
   return hints.map(({ position, label, tooltip }) => ({
     position: converter.toClientPosition(stream, position),
     label,
