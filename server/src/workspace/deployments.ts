@@ -229,5 +229,5 @@ export function createDeploymentNamer(paths: readonly string[]): (path: string) 
   const steps = /^\/|:/.test(first) ? first.split('/').slice(0, -1) : []
   while (!paths.every(path => path.startsWith(steps.map(step => `${step}/`).join('')))) steps.pop()
   const top = steps.map(step => `${step}/`).join('')
-  return memoize(path => (`${path}/`.startsWith(top) ? path.slice(top.length) : path) || '.')
+  return memoize(path => (`${path}/`.startsWith(top) ? path.slice(top.length) : path.replace(/^untitled:/, '')) || '.')
 }

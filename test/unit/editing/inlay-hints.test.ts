@@ -9,7 +9,6 @@ import { policy } from './cursor.ts'
 const POLICY = policy(
   '- level: None\n  verbs: [get]\n- level: Request\n  users: [alice]\n- level: Metadata\n  verbs: [patch]',
 )
-const ALL = { start: { line: 0, character: 0 }, end: { line: 1_000, character: 0 } }
 const setIn = (text: string, by: number): string => text.replaceAll(/^(?=.)/gm, ' '.repeat(by))
 
 /** The lines that have a hint, followed by it. */
@@ -104,19 +103,6 @@ describe('inlay hints', () => {
     const hints = answered(`${asked}\n---\n${asked}\n---\n${asked}`, 0, 10_000)
     assert.equal(hints.length, 1001)
     assert.match(hints.at(-1) ?? '', / → not answered, because the lines above have 1,000 requests$/)
-  })
-
-  it('empty parts have no meaning while the end of a policy is being written, and elsewhere not on the same line', () => {
-    const lines = ['apiVersion: networking.k8s.io/v1', 'kind: NetworkPolicy', 'spec:', '  podSelector: {}']
-    const written = (text: string, writing?: number) =>
-      runSync(findInlayHints('file:///policy.yaml', parseStream(text), ALL, {}, writing)).map(
-        ({ position }) => position.line,
-      )
-    const text = [...lines, '  policyTypes: [Ingress]'].join('\n')
-    assert.deepEqual(written(text), [3, 4])
-    assert.deepEqual(written(text, 4), [])
-    assert.deepEqual(written(text, 3), [4])
-    assert.deepEqual(written(`${text}\n---\n${text}`, 10), [3, 4])
   })
 
   it('a text that is not a request is answered with the nearest form', () => {

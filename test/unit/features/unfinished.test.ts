@@ -174,8 +174,8 @@ rules:
     assert(!rules(POLICY, 5).includes('apiserver/unknown-field'))
     assert(rules(POLICY, 6).includes('apiserver/unknown-field'))
   })
-  it('in other rules, also while the line cannot be read', () =>
-    assert(rules(`${POLICY}  - level: None\n    ver`, 9).includes('apiserver/unknown-field')))
+  it('but nothing new while the line cannot be parsed', () =>
+    assert.deepEqual(rules(`${POLICY}  - level: None\n    ver`, 9), []))
   it('that a rule hides others, but not while that rule is written', () => {
     const text = POLICY.replace('    verb: ["get"]\n', '')
     assert(!rules(text, 4).includes('audit/unreachable-rule'))

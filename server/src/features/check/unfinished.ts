@@ -24,7 +24,8 @@ export function* findFinishedProblems(
   problems: Problem[],
   check: CheckText,
 ): Task<Problem[]> {
-  if (problems.length === 0) return problems
+  // A line that cannot be parsed yet says nothing about the rest of the document.
+  if (problems.length === 0 || problems.some(isSyntaxError)) return []
   const lines = text.split(/\r\n|\r|\n/)
   const entry = findBlock(lines, line)
   const item = findEnclosingItem(lines, line) ?? entry
@@ -33,12 +34,9 @@ export function* findFinishedProblems(
   const openColumn = nextLine === undefined ? 0 : CLOSED
   const openColumnInItem = nextLine === undefined ? 0 : indentOf(nextLine) + 1
 
-  // A line that cannot be parsed yet hides the problems elsewhere.
-  const isBroken = problems.some(isSyntaxError)
-  const current = isBroken ? yield* check(removeBlock(lines, entry, openColumn).text) : problems
   const isIn = ({ range: { start } }: Problem, block: Lines) => isLineIn(start.line, block)
-  const inItem = current.filter(problem => isIn(problem, item) && !isIn(problem, entry))
-  const elsewhere = current.filter(problem => !isIn(problem, item))
+  const inItem = problems.filter(problem => isIn(problem, item) && !isIn(problem, entry))
+  const elsewhere = problems.filter(problem => !isIn(problem, item))
   const kept = new Set([
     ...(yield* keepLasting(inItem, () => removeBlock(lines, entry, openColumnInItem), check)),
     ...(yield* keepLasting(elsewhere, () => removeBlock(lines, item, openColumn), check)),
@@ -46,12 +44,10 @@ export function* findFinishedProblems(
 
   // `check` cannot find what other files cause. That is kept, except on the keys above the line, such as a selector.
   const enclosing = new Set(listEnclosingLines(lines, line))
-  const rest = isBroken
-    ? []
-    : elsewhere.filter(problem => !kept.has(problem) && !enclosing.has(problem.range.start.line))
+  const rest = elsewhere.filter(problem => !kept.has(problem) && !enclosing.has(problem.range.start.line))
   const ofTextAlone = new Set(rest.length > 0 ? (yield* check(text)).map(problem => identifyProblem(problem)) : [])
   for (const problem of rest) if (!ofTextAlone.has(identifyProblem(problem))) kept.add(problem)
-  return current.filter(problem => kept.has(problem))
+  return problems.filter(problem => kept.has(problem))
 }
 
 /** A text in which the lines of a block are empty. `addedCount` lines follow the block. */
@@ -74,16 +70,6 @@ function* keepLasting(problems: readonly Problem[], shorten: () => ShortenedText
   const { text, block, addedCount } = shorten()
   const lasting = new Set((yield* check(text)).map(problem => identifyProblem(problem, block.to, addedCount)))
   return problems.filter(problem => lasting.has(identifyProblem(problem)))
-}
-
-/**
- * The lines whose missing and empty parts mean nothing yet: all of a document while the last part is being written,
- * otherwise only the line itself.
- */
-export function createUnfinishedLineTest(text: string, writing: number): (line: number) => boolean {
-  const lines = text.split(/\r\n|\r|\n/)
-  const isLast = findNextLine(lines, findBlock(lines, writing)) === undefined
-  return line => isLast || line === writing
 }
 
 const findNextLine = (lines: readonly string[], { to }: Lines): string | undefined =>

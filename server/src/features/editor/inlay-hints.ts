@@ -7,8 +7,7 @@ import { createCheckContext, type FeatureOptions } from '../../workspace/feature
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { createNodeLocator } from '../../yaml/locate.ts'
-import { documentAt, documentsInRange } from '../../yaml/position.ts'
-import { createUnfinishedLineTest } from '../check/unfinished.ts'
+import { documentsInRange } from '../../yaml/position.ts'
 import { type AnsweredComment, answerComments } from '../query/comments/hints.ts'
 import { filterPolicies, findObjectsFromDocument } from './deployed-objects.ts'
 
@@ -17,31 +16,22 @@ export type InlayHintData = AnsweredComment
 
 /**
  * The answer after each comment with a request (`# explain: REQUEST`) in the range, and the meaning of an object's empty and missing
- * parts after them. `writing` is the line that the user is typing on.
+ * parts after them.
  */
 export function* findInlayHints(
   uri: string,
   stream: YamlStream,
   range: Range,
   options: FeatureOptions = {},
-  writing?: number,
 ): Task<InlayHintData[]> {
   const isAsked = ({ line }: Position): boolean => range.start.line <= line && line <= range.end.line
-  const written = writing === undefined ? undefined : documentAt(stream, { line: writing, character: 0 })
   const hints: InlayHintData[] = []
   // Some editors ask for the hints of the whole file after each change.
   let left: number = INPUT_LIMITS.requestComments
   for (const document of documentsInRange(stream, range)) {
-    const { text } = document.document
-    const isOpen =
-      writing !== undefined && written?.document === document.document
-        ? createUnfinishedLineTest(text, writing - document.line)
-        : () => false
     const answered = left < 0 ? [] : yield* answerComments(uri, document, options, isAsked, left)
     left -= answered.length
-    const ofObjects = objectHints(uri, document, options).filter(
-      ({ position }) => isAsked(position) && !isOpen(position.line - document.line),
-    )
+    const ofObjects = objectHints(uri, document, options).filter(({ position }) => isAsked(position))
     for (const hint of [...answered, ...ofObjects]) hints.push(hint)
     yield
   }
