@@ -45,7 +45,7 @@ export function registerTemplateCompletions(files: SnippetFiles): Disposable {
       const range = new Range(line, 0, line, character)
       return [
         ...(FIRST_KEY.toLowerCase().startsWith(typed) ? [firstKey(range)] : []),
-        ...offered.map(template => itemOf(template, range)),
+        ...offered.map((template, index) => itemOf(template, index, range)),
       ]
     },
   })
@@ -75,11 +75,13 @@ export function suggestFirstValue(): void {
   }
 }
 
-function itemOf({ name, words, description, body }: SnippetTemplate, range: Range): CompletionItem {
+/** The items keep the order of the snippet files, as the server's do. VS Code would sort them by name. */
+function itemOf({ name, words, description, body }: SnippetTemplate, index: number, range: Range): CompletionItem {
   const item = new CompletionItem({ label: name, description: 'Whichrule' }, CompletionItemKind.Snippet)
   item.insertText = new SnippetString(body.join('\n'))
   item.documentation = description
   item.filterText = words.join(' ')
+  item.sortText = String(index + 1).padStart(4, '0')
   item.range = range
   return item
 }

@@ -12,9 +12,7 @@ const seeVerdict = (code: VsCode, verdict: string) =>
   eventually(async () => assert.equal((await readLabels(code))[0], verdict))
 
 async function ask(code: VsCode, request: string): Promise<void> {
-  await eventually(async () =>
-    assert.ok(await code.page.locator('.statusbar-item[id$="whichrule.deployment"]').isVisible()),
-  )
+  await code.page.locator('.editor-actions').getByRole('button', { name: 'Explain Match...' }).waitFor()
   await code.input.openBy(() => code.run('Whichrule: Explain Match...'))
   await code.page.keyboard.insertText(request)
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Allowed|Denied|Depends/))

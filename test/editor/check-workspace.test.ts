@@ -27,8 +27,8 @@ const FILES = {
 test('a person checks the workspace before opening a file, and each problem is listed once until it is gone', async () => {
   await inWindow({ folder: folderWith(FILES), size: { width: 1440, height: 900, scale: 1 } }, async code => {
     await code.run('Whichrule: Check Workspace')
-    const summary = 'Checked 3 files: 2 errors. 1 deployment could only be built in part.'
-    await eventually(async () => assert.deepEqual(await code.notifications(), [summary]))
+    const summary = /^Checked 3 files: 2 errors\. prod was checked without .*missing\.yaml/
+    await eventually(async () => assert.match((await code.notifications()).join(), summary))
     await seeProblems(code, ['udp', 'tcp'])
     await code.screenshot('check-workspace')
     await code.page.getByRole('button', { name: 'Show Details' }).click()

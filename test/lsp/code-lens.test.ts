@@ -5,8 +5,8 @@ import { inFile, openShop, SHOP, type ShopFile } from './shop.ts'
 
 const CASES: [file: ShopFile, title: string, change?: [from: string, to: string]][] = [
   ['network', 'Selects cart and orders'],
-  ['network', 'Selects pods with tier=front', ['tier: back', 'tier: front']],
-  ['network', 'Selects all pods in its namespace, such as cart and orders', ['matchLabels: {tier: back}', '']],
+  ['network', 'Explain match', ['tier: back', 'tier: front']],
+  ['network', 'Explain match', ['matchLabels: {tier: back}', '']],
   ['audit', 'Records 42 of 42 sensitive operations'],
   [
     'audit',
@@ -20,12 +20,12 @@ const CASES: [file: ShopFile, title: string, change?: [from: string, to: string]
   ['people', 'Grants get on pods (core), and 1 more rule'],
   ['account', 'Bound to Role shop/writer'],
   ['driver', 'Used by cart'],
-  ['driver', 'For Persistent volumes', ['vault', 'other']],
+  ['driver', 'Explain match', ['vault', 'other']],
   ['guarded', 'In bucket basic'],
 ]
 
 for (const [file, title, change] of CASES)
-  test(`The last lens in ${file}.yaml says "${title}"`, async () => {
+  test(`The last lens in ${file}.yaml says "${title}"${change ? ` without ${JSON.stringify(change[0])}` : ''}`, async () => {
     const { connection } = await openShop(change && { [file]: SHOP[file].replace(...change) }, { codeLens: true })
     const lenses = (await connection.sendRequest(CodeLensRequest.type, inFile(file))) ?? []
     const lens = lenses.at(-1)

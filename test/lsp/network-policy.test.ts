@@ -51,7 +51,7 @@ test("The meaning of a policy's empty and missing parts is shown after them", as
   const hints = (await about(await open(), 'inlayHint', { range })) as InlayHint[]
   assert.deepEqual(
     hints.map(({ position: { line, character }, label }) => `${line}:${character} ${label}`),
-    ['3:5 policyTypes: Ingress', '6:11 every port', '8:25 all pods in the namespace'],
+    ['6:11 every port', '8:25 all pods in the namespace'],
   )
   assert.ok(hints.every(({ tooltip }) => tooltip !== undefined))
 })

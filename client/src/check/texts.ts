@@ -21,10 +21,19 @@ function describeProblems({ files, errors, warnings, informational }: CheckWorks
 function describeOmissions({ unread, incomplete, hasTooManyFiles }: CheckWorkspaceResult): string[] {
   const sentences: string[] = []
   if (unread.length > 0) sentences.push(`${countInWords(unread.length, 'file')} could not be read.`)
-  if (incomplete.length > 0)
-    sentences.push(`${countInWords(incomplete.length, 'deployment')} could only be built in part.`)
+  sentences.push(...describeIncomplete(incomplete))
   if (hasTooManyFiles) sentences.push('The workspace has too many files to check the others. Use "whichrule check".')
   return sentences
+}
+
+/** Names the first incomplete deployment and its first cause, and counts the other deployments. */
+function describeIncomplete([first, ...others]: CheckWorkspaceResult['incomplete']): string[] {
+  if (!first) return []
+  const [cause, ...otherCauses] = first.gaps
+  const more = otherCauses.length > 0 ? `, and ${countInWords(otherCauses.length, 'more source')}` : ''
+  const sentence = `${first.name} was checked without ${cause}${more}.`
+  if (others.length === 0) return [sentence]
+  return [sentence, `${countInWords(others.length, 'more deployment')} could only be checked in part.`]
 }
 
 /** One line for each file and each gap that was not checked; '' if there are none. */

@@ -4,7 +4,7 @@ import { isSentToServer } from '../languages.ts'
 import type { Policies } from '../policies.ts'
 import { serializeRuns } from '../serially.ts'
 import type { Server } from '../server.ts'
-import { formatDeploymentStatus } from './texts.ts'
+import { formatDeploymentStatus, isWorthShowing } from './texts.ts'
 
 /** Shows in the status bar what the answers in the active file are about. A click selects something else. */
 export function showDeploymentStatus(context: ExtensionContext, server: Server, policies: Policies): void {
@@ -18,9 +18,7 @@ export function showDeploymentStatus(context: ExtensionContext, server: Server, 
     const current = await server.ask<CurrentDeployment | null>('whichrule/currentDeployment', params)
     // The text has changed meanwhile, and the next answer follows.
     if (current === undefined) return
-    // Audit policies are not deployed in this way.
-    const isUseful = current?.names.length || policies.active?.info.objects.some(({ kind }) => kind !== 'audit-policy')
-    if (!current || !isUseful) return item.hide()
+    if (!current || !isWorthShowing(current)) return item.hide()
     Object.assign(item, formatDeploymentStatus(current))
     item.show()
   })

@@ -11,9 +11,9 @@ export const lastUriSegment = (uri: string): string => {
   }
 }
 
-/** "overlays/prod", "charts/shop + values-prod.yaml", "3 deployments", or "plain files". */
+/** "overlays/prod", "charts/shop + values-prod.yaml", "3 deployments", or "no chart or overlay". */
 export function formatCurrentDeployment({ names, choice }: CurrentDeployment): string {
-  const [name = 'plain files', ...others] = names
+  const [name = 'no chart or overlay', ...others] = names
   if (others.length > 0) return `${names.length} deployments`
   const { values = [], set = [] } = choice && choice.name === undefined ? choice : {}
   return [name, ...values.map(lastUriSegment), ...set].join(' + ')
@@ -21,6 +21,10 @@ export function formatCurrentDeployment({ names, choice }: CurrentDeployment): s
 
 const shortList = (texts: readonly string[]): readonly string[] =>
   shortenList(texts, { most: DISPLAY_LIMITS.names + 1, kept: DISPLAY_LIMITS.names })
+
+/** Plain files have no name to show, so they only get a status item if it has to warn of a gap or show a selection. */
+export const isWorthShowing = ({ names, gaps, isSelected }: CurrentDeployment): boolean =>
+  names.length > 0 || gaps.length > 0 || isSelected
 
 /** A pin shows that the user has selected it, and a warning that a part of it is not known. */
 export function formatDeploymentStatus(current: CurrentDeployment): { text: string; tooltip: string } {

@@ -40,7 +40,7 @@ describe('the server', () => {
     await window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content: 'kind: Deployment\n' }))
     await eventually(() => assert.ok(extension?.isActive))
     const { uri } = await workspace.openTextDocument({ language: 'yaml', content: '# For the cluster\naud' })
-    assert.deepEqual(await offered(uri, new Position(1, 3)), ['Audit policy, careful', 'Audit policy, minimal'])
+    assert.deepEqual(await offered(uri, new Position(1, 3)), ['Audit policy, recommended', 'Audit policy, minimal'])
     const begun = await workspace.openTextDocument({ language: 'yaml', content: 'apiV' })
     assert.deepEqual(await offered(begun.uri, new Position(0, 4)), ['apiVersion'])
     assert.equal(servers(), 0)

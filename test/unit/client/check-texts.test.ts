@@ -17,7 +17,11 @@ test.for<[Partial<CheckWorkspaceResult>, string]>([
   [{}, 'Checked 12 files: no problems.'],
   [{ files: 0 }, 'There are no files to check.'],
   [{ errors: 1, warnings: 2, informational: 1 }, 'Checked 12 files: 1 error, 2 warnings and 1 informational problem.'],
-  [OMISSIONS, 'Checked 12 files: no problems. 1 file could not be read. 1 deployment could only be built in part.'],
+  [OMISSIONS, 'Checked 12 files: no problems. 1 file could not be read. prod was checked without the chart redis.'],
+  [
+    { incomplete: [{ name: 'test', gaps: ['a.yaml', 'b.yaml'] }, ...OMISSIONS.incomplete] },
+    'Checked 12 files: no problems. test was checked without a.yaml, and 1 more source. 1 more deployment could only be checked in part.',
+  ],
   [
     { hasTooManyFiles: true },
     'Checked 12 files: no problems. The workspace has too many files to check the others. Use "whichrule check".',

@@ -24,28 +24,28 @@ function hinted(text: string, from = 0, to = 10_000): string {
 
 const cases: { it: string; spec: string }[] = [
   {
-    it: 'an empty podSelector is all pods, a type without rules denies',
-    spec: 'spec:\n  podSelector: {}‹all pods in the namespace›\n  policyTypes:\n  - Ingress‹blocks all ingress›\n  - Egress‹blocks all egress›',
+    it: 'an empty podSelector is all pods, and a type without rules has no hint',
+    spec: 'spec:\n  podSelector: {}‹all pods in the namespace›\n  policyTypes:\n  - Ingress\n  - Egress',
   },
   {
-    it: 'without policyTypes the implied ones are named',
-    spec: 'spec:‹policyTypes: Ingress, Egress · blocks all ingress›\n  podSelector: { matchLabels: { app: web } }\n  egress:\n  - to:‹every port›\n    - ipBlock: { cidr: 10.0.0.0/8 }',
+    it: 'a rule without ports allows every port',
+    spec: 'spec:\n  podSelector: { matchLabels: { app: web } }\n  egress:\n  - to:‹every port›\n    - ipBlock: { cidr: 10.0.0.0/8 }',
   },
   {
-    it: 'ingress rules leave nothing to be said of denial',
-    spec: 'spec:‹policyTypes: Ingress›\n  podSelector: { matchLabels: { app: web } }\n  ingress:\n  - ports:‹any source›\n    - port: 80',
+    it: 'a rule without peers allows any source',
+    spec: 'spec:\n  podSelector: { matchLabels: { app: web } }\n  ingress:\n  - ports:‹any source›\n    - port: 80',
   },
   {
-    it: 'an empty list of rules denies',
-    spec: 'spec:‹policyTypes: Ingress›\n  podSelector: { matchLabels: {} }‹all pods in the namespace›\n  ingress: []‹blocks all ingress›',
+    it: 'empty matchLabels are all pods, and an empty list of rules has no hint',
+    spec: 'spec:\n  podSelector: { matchLabels: {} }‹all pods in the namespace›\n  ingress: []',
   },
   {
     it: 'a missing podSelector is all pods',
-    spec: 'spec:‹podSelector: all pods · policyTypes: Ingress · blocks all ingress› # everything\n  ingress:',
+    spec: 'spec:‹podSelector: all pods› # everything\n  ingress:',
   },
   {
     it: 'an empty list of policyTypes is like none',
-    spec: 'spec:\n  podSelector: { matchLabels: { app: web } }\n  policyTypes: []‹defaults to Ingress›\n  ingress:\n  - {}‹any source, every port›',
+    spec: 'spec:\n  podSelector: { matchLabels: { app: web } }\n  policyTypes: []\n  ingress:\n  - {}‹any source, every port›',
   },
   {
     it: 'empty selectors of peers are all there is',
@@ -99,7 +99,7 @@ describe('inlay hints of a NetworkPolicy', () => {
     const json = '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","spec":{"podSelector":{}}}'
     assert.match(
       hinted(json),
-      /"spec":‹policyTypes: Ingress · blocks all ingress›\{"podSelector":\{\}‹all pods in the namespace›\}\}/,
+      /"spec":\{"podSelector":\{\}‹all pods in the namespace›\}\}/,
     )
   })
 })

@@ -85,9 +85,7 @@ function examples(object: KubernetesObject, context: CheckContext): Mount[] {
 
 function summary(object: KubernetesObject, context: CheckContext): string | undefined {
   const names = [...new Set(mountsOf(object, context).map(({ pod }) => pod.name))]
-  if (names.length > 0) return `Used by ${joinShortList(names, 'and')}`
-  const { driver, stored } = readDriverWithDefaults(object, context)
-  return driver.incomplete ? undefined : `For ${joinShortList(stored.volumeLifecycleModes, 'and')} volumes`
+  return names.length > 0 ? `Used by ${joinShortList(names, 'and')}` : undefined
 }
 
 /** What an empty audience means, and which fields are dropped. */

@@ -19,16 +19,16 @@ tokenRequests:
 /** Complete CSIDrivers to start from; snippets/csi-driver.json has the same. */
 export const TEMPLATES: readonly Template[] = [
   {
-    label: 'CSIDriver with tokens in volume_context',
-    documentation:
-      'A driver that gets pod tokens in volume_context. Use it until every node runs a driver that reads secrets first.',
-    snippet: driver(TOKENS),
-  },
-  {
     label: 'CSIDriver with tokens in secrets',
     documentation:
       'A driver that gets pod tokens in secrets. Needs Kubernetes 1.35 or later, and a driver that reads secrets on every node.',
     snippet: driver(`${TOKENS}\nserviceAccountTokenInSecrets: true`),
+  },
+  {
+    label: 'CSIDriver with tokens in volume_context',
+    documentation:
+      'A driver that gets pod tokens in volume_context. Use it until every node runs a driver that reads secrets first.',
+    snippet: driver(TOKENS),
   },
   {
     label: 'CSIDriver without attaching',

@@ -47,6 +47,23 @@ export const TEMPLATES: readonly Template[] = [
     snippet: policy('default-deny', `podSelector: {}\npolicyTypes: [Ingress, Egress]\negress:\n${setIn(DNS)}`),
   },
   {
+    label: 'NetworkPolicy, allow from these pods',
+    documentation: 'Allows pods with a label to reach an app in the same namespace on one port.',
+    snippet: policy(
+      `\${2:web}-from-\${3:frontend}`,
+      `${APP}
+policyTypes: [Ingress]
+ingress:
+  - from:
+      - podSelector:
+          matchLabels:
+            app: \${3:frontend}
+    ports:
+      - protocol: \${4|TCP,UDP,SCTP|}
+        port: \${5:8080}`,
+    ),
+  },
+  {
     label: 'NetworkPolicy, allow from a namespace',
     documentation: 'Allows all pods in another namespace to reach an app on one port.',
     snippet: policy(

@@ -123,8 +123,8 @@ rules: []
     ),
   },
   {
-    label: 'RoleBinding, of a default role',
-    documentation: 'Grants a group a default role (view, edit or admin) in one namespace.',
+    label: 'RoleBinding, to a built-in role',
+    documentation: 'Grants a group a built-in role (view, edit or admin) in one namespace.',
     snippet: object(
       'RoleBinding',
       `\${1:developers}`,
