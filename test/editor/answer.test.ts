@@ -48,6 +48,9 @@ test('an answer starts at the rule that decides, and a folded row has the others
 
     await code.page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' })
     await code.answerPage.locator('body.vscode-high-contrast').waitFor()
+    const readBorder = (name: string) =>
+      code.answerButton(name).evaluate(button => button.ownerDocument.defaultView?.getComputedStyle(button).border)
+    assert.equal(await readBorder('Apply'), await readBorder('Cancel'))
     await code.screenshot('answer-high-contrast')
   })
 })
@@ -65,17 +68,41 @@ test('a person clicks a suggested name, looks at two edits, and follows a lens t
     await edits.first().getByText('[get, list, delete]').waitFor()
     assert.equal(await edits.count(), 3)
     await edits.nth(1).locator('summary').press('Enter')
-    await edits.nth(1).getByRole('link', { name: 'Open Diff' }).press('Enter')
+    await edits.nth(1).getByRole('button', { name: 'Open Diff' }).press('Enter')
     const preview = code.page.locator('.multiDiffEntry').first()
     await eventually(async () => assert.match((await preview.allInnerTexts()).join(), /resourceNames/))
     await code.screenshot('answer-second-edit')
-    await edits.nth(1).getByRole('link', { name: 'Apply' }).press('Enter')
+    await edits.nth(1).getByRole('button', { name: 'Apply' }).press('Enter')
     await seeVerdict(code, 'Allowed with your edit')
     assert.match(await code.save('rbac.yaml'), /resourceNames: \[web-0\]/)
 
     await code.goTo(1, 1)
     await code.clickLens('Used by 1 binding')
     await code.page.locator('.tab.active', { hasText: 'binding.yaml' }).waitFor()
+  })
+})
+
+test('the keyboard alone leads into the answer, presses its buttons, and returns to the editor', async () => {
+  await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml' }, async code => {
+    const { keyboard } = code.page
+    const seeFocus = (text: RegExp) => code.answerPage.locator(':focus', { hasText: text }).waitFor()
+    await ask(code, 'delete pods -n shop --as shop/web')
+    await seeVerdict(code, 'Denied')
+    await eventually(async () =>
+      assert.ok(await code.answerPage.locator('html').evaluate(html => html.ownerDocument.hasFocus())),
+    )
+    await keyboard.press('Tab')
+    await seeFocus(/^rbac\.yaml:/)
+    await keyboard.press('Tab')
+    await seeFocus(/^Allow This$/)
+    await keyboard.press('Escape')
+    await code.page.locator('.editor-instance .monaco-editor.focused').waitFor()
+
+    await code.answerButton('Allow This').press('Enter')
+    await seeFocus(/^Apply$/)
+    await code.screenshot('answer-keyboard')
+    await keyboard.press('Space')
+    await seeVerdict(code, 'Allowed with your edit')
   })
 })
 

@@ -31,7 +31,7 @@ async function askWithoutChart(code: VsCode): Promise<void> {
   await code.run('Whichrule: Show User Permissions...')
   await eventually(async () => assert.match((await code.input.read()).placeholder, /^NAMESPACE\/ACCOUNT/))
   await code.input.answer('shop/kiln')
-  await pageOf(code).getByRole('link', { name: BUTTON }).waitFor()
+  await pageOf(code).getByRole('button', { name: BUTTON }).waitFor()
   await code.input.openBy(() => code.clickLens('Explain match'))
   await code.input.answer('list pods -n shop --as shop/kiln')
   await eventually(async () => assert.equal((await labelsOf(code))[0], 'Depends'))

@@ -12,6 +12,8 @@ const file = 'internal/controller/backup.go'
 const FORBIDDEN =
   'User "system:serviceaccount:backup-system:controller" cannot delete resource "jobs" in API group "batch" in the namespace "shop"'
 
+const ADVICE = /is generated from markers/
+
 test('a person repairs a marker, and follows a 403 to another one, starting in a Go file', async () => {
   await inWindow({ folder, file }, async code => {
     await seeProblems(code, /marker-without-effect/)
@@ -42,6 +44,7 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
     await allow(code)
     await seeAnswer(code, /Allowed/)
     await eventually(async () => assert.match(readFileSync(join(code.folder, file), 'utf8'), /watch;create;delete\n/))
+    assert.match(JSON.stringify(await code.answer()), ADVICE)
     await code.screenshot('operator-allowed')
 
     await code.open('config/rbac/role.yaml')
@@ -70,5 +73,7 @@ const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
 
 async function allow(code: VsCode): Promise<void> {
   await code.answerButton('Allow This').click()
+  await code.answerPage.locator('.edit p:has(+ .buttons)', { hasText: ADVICE }).waitFor()
+  await code.screenshot('operator-advice')
   await code.answerButton('Apply').click()
 }

@@ -118,6 +118,7 @@ test('a request is explained and allowed from a Go file', async () => {
   const files = allowed?.edits[0]?.files ?? []
   assert.deepEqual(files.map(({ uri }) => uri).sort(), [ROLE, GO])
   assert.match(files.find(({ uri }) => uri === GO)?.after ?? '', /resources=jobs,verbs=get;list;watch;create;delete/)
+  assert.match(allowed?.edits[0]?.advice.join() ?? '', /is generated from markers/)
 })
 
 test('a rule of the generated role leads to its marker', async () => {

@@ -29,10 +29,12 @@ export function registerAllowCommands(
     if (session.current?.request === request) offers.set(result ?? undefined)
   }
 
-  async function apply({ files, objects: content }: Edit): Promise<void> {
+  async function apply(edit: Edit): Promise<void> {
+    const { files, objects: content } = edit
     await preview.close()
     offers.set(undefined)
     if (files.length > 0 && !(await applyEditsInWorkspace(files))) return
+    offers.setApplied(edit)
     if (content === undefined) return
     await window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content }))
   }

@@ -1,19 +1,24 @@
-import { type Event, EventEmitter, type ExtensionContext, workspace } from 'vscode'
+import { type Event, EventEmitter, type ExtensionContext, TextDocumentChangeReason, Uri, workspace } from 'vscode'
 import type { AllowResult } from '../../../server/src/lsp/protocol.ts'
 import type { ExplainSession } from '../explain/session.ts'
 import { isSentToServer } from '../languages.ts'
+import type { Edit } from './page.ts'
 
 /** The edits that the page of the answer shows. */
 export interface EditOffers {
   readonly current: AllowResult | undefined
+  /** The applied edit, whose advice stays in the page until the edit is undone or the request changes. */
+  readonly applied: Edit | undefined
   readonly onDidChange: Event<void>
   set(result: AllowResult | undefined): void
+  setApplied(edit: Edit | undefined): void
 }
 
 /** Edits are verified for one request and one version of the files, so they go when either changes. */
 export function createEditOffers(context: ExtensionContext, session: ExplainSession): EditOffers {
   const changed = new EventEmitter<void>()
   let current: AllowResult | undefined
+  let applied: Edit | undefined
   let request: string | undefined
 
   function set(result: AllowResult | undefined): void {
@@ -23,12 +28,22 @@ export function createEditOffers(context: ExtensionContext, session: ExplainSess
     changed.fire()
   }
 
+  function setApplied(edit: Edit | undefined): void {
+    if (edit === applied) return
+    applied = edit
+    changed.fire()
+  }
+
   context.subscriptions.push(
     changed,
     session.onDidChange(explained => {
-      if (explained?.request !== request) set(undefined)
+      if (explained?.request === request) return
+      set(undefined)
+      setApplied(undefined)
     }),
-    workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+    workspace.onDidChangeTextDocument(({ document, contentChanges, reason }) => {
+      if (reason === TextDocumentChangeReason.Undo && applied && changesFile(applied, document.uri))
+        setApplied(undefined)
       if (contentChanges.length > 0 && isSentToServer(document)) set(undefined)
     }),
   )
@@ -36,7 +51,14 @@ export function createEditOffers(context: ExtensionContext, session: ExplainSess
     get current() {
       return current
     },
+    get applied() {
+      return applied
+    },
     onDidChange: changed.event,
     set,
+    setApplied,
   }
 }
+
+const changesFile = ({ files }: Edit, file: Uri): boolean =>
+  files.some(({ uri }) => String(Uri.parse(uri)) === String(file))

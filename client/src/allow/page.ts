@@ -4,7 +4,7 @@ import { formatFileLine, withPeriod } from '../../../server/src/api/answer-notes
 import { countInWords } from '../../../server/src/base/wording.ts'
 import type { AllowResult, EditedFile } from '../../../server/src/lsp/protocol.ts'
 import { shortestUniqueFileNames } from '../explain/file-names.ts'
-import { buttonHtml, escapeHtml, foldHtml, linkToCommand, sentencePartHtml } from '../page/html.ts'
+import { buttonHtml, escapeHtml, foldHtml, sentencePartHtml } from '../page/html.ts'
 
 export type Edit = AllowResult['edits'][number]
 
@@ -27,7 +27,11 @@ export function editsHtml({ edits, reason }: AllowResult): string {
   return edits.map(editHtml).join('') + reasonHtml
 }
 
-/** The buttons come before the lines, so that Apply is never in view without what the edit opens. */
+/** The steps that an edit leaves to the user. */
+export const adviceHtml = (advice: readonly string[]): string =>
+  advice.map(step => `<p class="row block for-depends"><span class="label">${escapeHtml(step)}</span></p>`).join('')
+
+/** The buttons come before the lines, so that Apply is never in view without the edit's side effects and advice. */
 function editHtml(edit: Edit, index: number): string {
   const [title = '', ...sideEffects] = edit.title.split('. ')
   const hunks = listHunks(edit)
@@ -35,10 +39,11 @@ function editHtml(edit: Edit, index: number): string {
   const summary = `<span class="label">${escapeHtml(title)}</span> <span class="description">· ${size}</span>`
   const body = [
     ...sideEffects.map(sentence => `<p class="side-effect">${escapeHtml(withPeriod(sentence))}</p>`),
+    adviceHtml(edit.advice),
     '<p class="buttons">',
-    buttonHtml('Apply', linkToCommand(EDIT_COMMANDS.apply, index)),
-    buttonHtml('Open Diff', linkToCommand(EDIT_COMMANDS.openDiff, index), 'secondary'),
-    buttonHtml('Cancel', linkToCommand(EDIT_COMMANDS.cancel), 'secondary'),
+    buttonHtml('Apply', { command: EDIT_COMMANDS.apply, parameters: [index] }),
+    buttonHtml('Open Diff', { command: EDIT_COMMANDS.openDiff, parameters: [index] }, 'secondary'),
+    buttonHtml('Cancel', { command: EDIT_COMMANDS.cancel }, 'secondary'),
     '</p>',
     ...hunks.map(hunkHtml),
   ]

@@ -24,7 +24,12 @@ export const fileNameOfUri = (uri: string): string => lastSegments(uriSegments(u
 
 const lastSegments = (parts: readonly string[], length: number): string => parts.slice(-length).join('/')
 
-const uriSegments = (uri: string): string[] => uri.split('/').map(decoded)
+/** The URI of an unsaved file has no slash after its scheme. */
+const uriSegments = (uri: string): string[] =>
+  uri
+    .replace(/^untitled:/, '')
+    .split('/')
+    .map(decoded)
 
 function decoded(part: string): string {
   try {

@@ -1,6 +1,7 @@
 /** The HTML of an answer: the verdict, its causes, what would change it, and all the rest folded. */
 
 import { SIGNS } from '../../../server/src/api/answer-notes.ts'
+import { adviceHtml } from '../allow/page.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { buttonHtml, escapeHtml, foldHtml, linkToCommand, notesHtml, sentencePartHtml } from '../page/html.ts'
 import { buildAnswerContent, type Cause, type FollowUp, type TreeRow, type Verdict } from './content.ts'
@@ -16,31 +17,36 @@ export const ANSWER_COMMANDS = {
 } as const
 
 export const WELCOME_HTML = `<p>Paste an error to see which rule decides, and how to allow it.</p>
-<p>${buttonHtml('Explain Match', linkToCommand(ANSWER_COMMANDS.explain))}</p>`
+<p>${buttonHtml('Explain Match', { command: ANSWER_COMMANDS.explain })}</p>`
 
-/** `editsHtml` takes the place of the buttons that ask for edits. */
-export function answerHtml(explained: Explained, canDownload: boolean, editsHtml?: string): string {
+/** `editsHtml` takes the place of the buttons that ask for edits. `advice` is what is left to do after an applied edit. */
+export function answerHtml(
+  explained: Explained,
+  canDownload: boolean,
+  editsHtml?: string,
+  advice: readonly string[] = [],
+): string {
   const content = buildAnswerContent(explained, canDownload)
   if ('problem' in content) return `<h1 class="row">${labelHtml(content.title)}</h1>${paragraphHtml(content.problem)}`
   const buttons = [...(editsHtml ? [] : editButtons(explained)), ...content.followUps.map(followUpButton)]
-  const actions = (editsHtml ?? '') + buttonsHtml(buttons)
+  const actions = (editsHtml ?? adviceHtml(advice)) + buttonsHtml(buttons)
   return content.verdicts.map((verdict, index) => verdictHtml(verdict, index, index === 0 ? actions : '')).join('')
 }
 
 const editButtons = (explained: Explained): string[] => [
-  ...(canAllow(explained) ? [buttonHtml('Allow This', linkToCommand(ANSWER_COMMANDS.allow))] : []),
-  ...(canLog(explained) ? [buttonHtml('Log at Level...', linkToCommand(ANSWER_COMMANDS.log), 'secondary')] : []),
+  ...(canAllow(explained) ? [buttonHtml('Allow This', { command: ANSWER_COMMANDS.allow })] : []),
+  ...(canLog(explained) ? [buttonHtml('Log at Level...', { command: ANSWER_COMMANDS.log }, 'secondary')] : []),
 ]
 
 const followUpButton = (followUp: FollowUp): string =>
-  buttonHtml(followUp.title, linkToCommand(ANSWER_COMMANDS.followUp, followUp), 'secondary')
+  buttonHtml(followUp.title, { command: ANSWER_COMMANDS.followUp, parameters: [followUp] }, 'secondary')
 
 const buttonsHtml = (buttons: readonly string[]): string =>
   buttons.length > 0 ? `<p class="buttons">${buttons.join('')}</p>` : ''
 
 function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): string {
   const { result, headline, qualifier, about, causes, remarks, hasDownloadButton, notes, rows } = verdict
-  const download = buttonHtml(DOWNLOAD.title, linkToCommand(DOWNLOAD.command), 'secondary')
+  const download = buttonHtml(DOWNLOAD.title, { command: DOWNLOAD.command }, 'secondary')
   return [
     `<section><header class="row"><h1><span class="${result}" aria-hidden="true">${SIGNS[result]}</span> `,
     `<span class="label"><span class="${result}">${escapeHtml(headline)}</span>${qualifier && ` ${qualifier}`}</span></h1>`,

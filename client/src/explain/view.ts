@@ -1,22 +1,25 @@
 import { commands, type ExtensionContext, type WebviewView, window } from 'vscode'
 import type { EditOffers } from '../allow/offers.ts'
 import { EDIT_COMMANDS, editsHtml } from '../allow/page.ts'
+import { runListedCommand } from '../page/buttons.ts'
 import { REVEAL, renderPageHtml } from '../page/html.ts'
 import { newNonce } from '../page/panel.ts'
 import { ANSWER_COMMANDS, answerHtml, WELCOME_HTML } from './page.ts'
-import { ANSWER_SCRIPT } from './page-script.ts'
+import { ANSWER_SCRIPT, FOCUS_EDITOR } from './page-script.ts'
 import type { ExplainSession } from './session.ts'
 
 /** The view "Whichrule", which shows the answers of every kind. */
 export interface ExplainView {
-  /** Brings the view to the front; the cursor stays where it is. */
+  /** Brings the view to the front and focuses it. Escape returns to the editor. */
   show(): Promise<void>
 }
 
 export const ANSWER_VIEW_ID = 'whichrule.explain'
 
+const LISTED_COMMANDS = [REVEAL, FOCUS_EDITOR, ...Object.values(ANSWER_COMMANDS), ...Object.values(EDIT_COMMANDS)]
+
 const OPTIONS = {
-  enableCommandUris: [REVEAL, ...Object.values(ANSWER_COMMANDS), ...Object.values(EDIT_COMMANDS)],
+  enableCommandUris: LISTED_COMMANDS,
   enableScripts: true,
   enableForms: false,
   localResourceRoots: [],
@@ -33,7 +36,9 @@ export function createExplainView(
 
   function update(): void {
     const edits = offers.current && editsHtml(offers.current)
-    const html = session.current ? answerHtml(session.current, canDownload(), edits) : WELCOME_HTML
+    const html = session.current
+      ? answerHtml(session.current, canDownload(), edits, offers.applied?.advice)
+      : WELCOME_HTML
     if (html !== shownHtml) view?.webview.postMessage(html)
     shownHtml = html
   }
@@ -43,8 +48,9 @@ export function createExplainView(
     resolved.onDidDispose(() => {
       view = undefined
     })
-    // The only message says that the page has loaded, which it does again if the user moves the view.
-    resolved.webview.onDidReceiveMessage(() => {
+    resolved.webview.onDidReceiveMessage(message => {
+      if (message !== 'ready') return runListedCommand(message, LISTED_COMMANDS, commands.executeCommand)
+      // The page has loaded, which it does again if the user moves the view.
       shownHtml = undefined
       update()
     })
@@ -64,7 +70,7 @@ export function createExplainView(
   return {
     async show() {
       // `view.show` does not tell when the view has taken its room from the editor.
-      await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`, { preserveFocus: true })
+      await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`)
     },
   }
 }

@@ -1,5 +1,6 @@
 import type { Range } from '../../../server/src/api/text.ts'
 import { DOWNLOAD, withDownloadButton } from '../download/texts.ts'
+import { BUTTON_SCRIPT, type PageCommand } from './buttons.ts'
 
 /** The command that links in a page run, with the URI and range of a place. */
 export const REVEAL = 'whichrule.reveal'
@@ -14,16 +15,16 @@ interface PageParts {
   title: string
   nonce: string
   body: string
-  /** A constant text, which must not contain anything from a file. */
+  /** A constant text, which must not contain anything from a file. It can use `editor`, VS Code's API for webviews. */
   script?: string
 }
 
 /**
- * A page without external resources. Only styles and a script with the nonce apply, links are commands, and the colors
+ * A page without external resources. Only styles and a script with the nonce apply, links and buttons run commands, and the colors
  * are those of the editor's theme.
  */
-export function renderPageHtml({ title, nonce, body, script }: PageParts): string {
-  const policy = `default-src 'none'; style-src 'nonce-${nonce}'${script ? `; script-src 'nonce-${nonce}'` : ''}`
+export function renderPageHtml({ title, nonce, body, script = '' }: PageParts): string {
+  const policy = `default-src 'none'; style-src 'nonce-${nonce}'; script-src 'nonce-${nonce}'`
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -35,7 +36,8 @@ export function renderPageHtml({ title, nonce, body, script }: PageParts): strin
 <body>
 <main>
 ${body}
-</main>${script ? `\n<script nonce="${nonce}">${script}</script>` : ''}
+</main>
+<script nonce="${nonce}">${BUTTON_SCRIPT}${script}</script>
 </body>
 </html>`
 }
@@ -59,7 +61,7 @@ export const notesHtml = (notes: readonly string[]): string =>
 /** The notes of an answer as plain texts, with the button for a download above them if one would complete the answer. */
 export function answerNotesHtml(answerNotes: readonly string[], canDownload: boolean): string {
   const { notes, hasButton } = withDownloadButton(answerNotes, canDownload)
-  const button = `<p><a class="button" href="command:${DOWNLOAD.command}">${DOWNLOAD.title}</a></p>`
+  const button = `<p>${buttonHtml(DOWNLOAD.title, { command: DOWNLOAD.command })}</p>`
   return (hasButton ? button : '') + notesHtml(notes.map(escapeHtml))
 }
 
@@ -79,9 +81,9 @@ const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string => l
 export const linkToCommand = (command: string, ...parameters: unknown[]): string =>
   `command:${command}?${encodeURIComponent(JSON.stringify(parameters).replaceAll('%', '\\u0025'))}`
 
-/** It is a link, because VS Code runs a listed command only for a real click or Enter on a link. */
-export const buttonHtml = (title: string, link: string, look: 'primary' | 'secondary' = 'primary'): string =>
-  `<a class="row button ${look}" href="${escapeHtml(link)}"><span class="label">${escapeHtml(title)}</span></a>`
+/** A button that runs a command, which the page's panel or view must list. */
+export const buttonHtml = (title: string, action: PageCommand, look: 'primary' | 'secondary' = 'primary'): string =>
+  `<button type="button" class="${look}" data-action="${escapeHtml(JSON.stringify(action))}">${escapeHtml(title)}</button>`
 
 /** A part that the user can unfold. The id finds it again after the page has changed. */
 export const foldHtml = (id: string, summaryHtml: string, bodyHtml: string, isOpen = false): string =>
@@ -121,7 +123,8 @@ details, .names td { min-width: 6.5em; }
 .matrix a { display: inline-block; min-width: 1.3em; text-decoration: none; }
 .matrix tbody tr:is(:hover, :focus-within) { background: var(--vscode-list-hoverBackground); }
 .alarm { display: inline-block; align-self: start; width: 1.2em; line-height: 1.2em; border-radius: 3px; text-align: center; color: var(--vscode-editor-background); background: var(--vscode-errorForeground); outline: 1px solid transparent; }
-:is(a, summary):focus-visible { outline: 2px solid var(--vscode-focusBorder); }
+:is(a, summary, button):focus-visible { outline: 2px solid var(--vscode-focusBorder); }
+button:focus-visible { outline-offset: 2px; }
 @media (max-width: 700px) {
   .matrix td, .matrix th + th { padding: 0.2em 0; }
   .matrix th + th span { writing-mode: vertical-rl; rotate: 180deg; }
@@ -147,7 +150,7 @@ details, .names td { min-width: 6.5em; }
 .closes { color: var(--vscode-gitDecoration-deletedResourceForeground); }
 .danger { color: var(--vscode-errorForeground); }
 .cause { margin: 0.5em 0 0.3em; }
-a.button { display: inline-block; padding: 0.3em 0.8em; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; color: var(--vscode-button-foreground); background: var(--vscode-button-background); text-decoration: none; }
+button { font: inherit; cursor: pointer; padding: 0.3em 0.8em; border: 1px solid var(--vscode-contrastBorder, var(--vscode-button-border, transparent)); border-radius: 2px; color: var(--vscode-button-foreground); background: var(--vscode-button-background); }
 .none { color: var(--vscode-descriptionForeground); }
 .notes { color: var(--vscode-descriptionForeground); }
 ul.notes { padding-left: 1.2em; }
@@ -157,8 +160,8 @@ section :is(h1, p, .block, pre), section > details { margin: 0.5em 0; }
 section header { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 1em; margin: 0.5em 0; }
 section header :is(h1, p) { margin: 0; }
 section > details > summary, .tree .description, .edit .description { color: var(--vscode-descriptionForeground); }
-section a:not(.button) { text-decoration: none; }
-section a:not(.button):hover, .vscode-high-contrast section a:not(.button) { text-decoration: underline; }
+section a { text-decoration: none; }
+section a:hover, .vscode-high-contrast section a { text-decoration: underline; }
 .block { padding-left: 0.7em; border-left: 3px solid currentcolor; }
 .for-match { border-color: var(--vscode-charts-green); }
 .for-no-match { border-color: var(--vscode-errorForeground); }
@@ -167,7 +170,7 @@ h1 .depends, .sign-near, .sign-depends, .side-effect { color: var(--vscode-edito
 .sign-match { color: var(--vscode-charts-green); }
 .sign-denies { color: var(--vscode-errorForeground); }
 .buttons { display: flex; flex-wrap: wrap; gap: 0.4em; }
-a.button.secondary { color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); border-color: var(--vscode-contrastBorder, var(--vscode-panel-border)); }
+button.secondary { color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); border-color: var(--vscode-contrastBorder, var(--vscode-panel-border)); }
 .tree { margin: 0; padding-left: 1em; list-style: none; }
 .tree .row { padding-left: 2.1em; text-indent: -2.1em; }
 .tree .leaf { text-indent: -1.04em; }

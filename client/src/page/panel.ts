@@ -1,6 +1,7 @@
 import {
   type CancellationToken,
   CancellationTokenSource,
+  commands,
   type ExtensionContext,
   TabInputWebview,
   ViewColumn,
@@ -11,6 +12,7 @@ import {
 import { isSentToServer } from '../languages.ts'
 import { serializeRuns } from '../serially.ts'
 import type { Server } from '../server.ts'
+import { runListedCommand } from './buttons.ts'
 import { REVEAL } from './html.ts'
 
 /** A page next to the files that is updated with them. It also works in a browser. */
@@ -22,15 +24,15 @@ export interface PanelSource<Q> {
   context: ExtensionContext
   server: Server
   viewType: string
-  /** Further commands that links in the page can run. */
+  /** Further commands that links and buttons in the page can run. */
   commands?: readonly string[]
-  hasScript?: boolean
   /** The page for a question and the current files; undefined keeps the old page. */
   html(question: Q, nonce: string, token: CancellationToken): Promise<string | undefined>
 }
 
 export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
-  const { context, server, viewType, commands = [], hasScript = false, html } = source
+  const { context, server, viewType, html } = source
+  const listedCommands = [REVEAL, ...(source.commands ?? [])]
   let panel: WebviewPanel | undefined
   let question: { asked: Q } | undefined
   // The same for all pages, so that VS Code does not load a page again that has not changed.
@@ -52,9 +54,9 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
   const open = (title: string): WebviewPanel => {
     const column = { viewColumn: findColumnOfPages() ?? ViewColumn.Beside, preserveFocus: true }
     const options = {
-      enableCommandUris: [REVEAL, ...commands],
+      enableCommandUris: listedCommands,
       enableFindWidget: true,
-      enableScripts: hasScript,
+      enableScripts: true,
       enableForms: false,
       localResourceRoots: [],
     }
@@ -64,6 +66,7 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
       asking?.cancel()
     })
     opened.onDidChangeViewState(refresh)
+    opened.webview.onDidReceiveMessage(message => runListedCommand(message, listedCommands, commands.executeCommand))
     return opened
   }
 

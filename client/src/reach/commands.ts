@@ -52,7 +52,6 @@ function openPanel(context: ExtensionContext, server: Server): (uri: string, sco
     server,
     viewType: 'whichrule.reach',
     commands: [FOCUS, EXPLAIN, DOWNLOAD.command],
-    hasScript: true,
     async html({ uri, scope }, nonce, token) {
       const textDocument = { uri }
       const params: ReachParams = { textDocument, ...scope, nonce, revealCommand: REVEAL }

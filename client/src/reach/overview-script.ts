@@ -6,7 +6,6 @@ export const OVERVIEW_SCRIPT = `
 const filter = document.getElementById('filter')
 const rows = [...document.querySelectorAll('.row')]
 const summaries = [...document.querySelectorAll('.row summary')]
-const editor = globalThis.acquireVsCodeApi?.()
 
 const hasWords = (text, words) => words.every(word => text.toLowerCase().includes(word))
 

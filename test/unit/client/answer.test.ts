@@ -102,7 +102,7 @@ test('a screen reader hears the results, which others see as signs', () =>
 
 test('texts from files are escaped in an answer and in its edits', () => {
   const files = [{ uri: 'file:///<i>.yaml', before: undefined, after: '', edits: [] }]
-  const edits = editsHtml({ edits: [{ title: '<i>. <i>', files, objects: '<i>' }], reason: '<i>' })
+  const edits = editsHtml({ edits: [{ title: '<i>. <i>', files, objects: '<i>', advice: ['<i>'] }], reason: '<i>' })
   assert.doesNotMatch(answerHtml(asked('<i>', '<i>'), false, edits), /<i>/)
 })
 
@@ -115,20 +115,26 @@ test('an edit shows the lines that go and come, without their indentation', () =
     edits: [{ range, newText: '  b: 2\n' }],
   }
   const html = editsHtml({
-    edits: [{ title: 'Change b. Also opens c', files: [file], objects: undefined }],
+    edits: [{ title: 'Change b. Also opens c', files: [file], objects: undefined, advice: ['Run make.'] }],
     reason: undefined,
   })
   assert.equal(
     html.replaceAll(/(<[^>]*>\s*)+/g, '|'),
-    '|Change b|· 2 lines|Also opens c.|Apply|Open Diff|Cancel|a.yaml:2|- |b: 1|+ |b: 2|',
+    '|Change b|· 2 lines|Also opens c.|Run make.|Apply|Open Diff|Cancel|a.yaml:2|- |b: 1|+ |b: 2|',
   )
 })
+
+test('the advice of an applied edit stays in the answer', () =>
+  assert.match(answerHtml(asked('request'), false, undefined, ['Run make.']), /Run make\..*All rules/))
 
 test('an inserted object is shown from its start', () => {
   const start = { line: 2, character: 0 }
   const edits = [{ range: { start, end: start }, newText: '  name: new\n---\nmetadata:\n' }]
   const file = { uri: 'file:///a.yaml', before: '---\nmetadata:\n  name: old\n', after: '', edits }
-  const html = editsHtml({ edits: [{ title: 'Add', files: [file], objects: undefined }], reason: undefined })
+  const html = editsHtml({
+    edits: [{ title: 'Add', files: [file], objects: undefined, advice: [] }],
+    reason: undefined,
+  })
   assert.match(html.replaceAll(/<[^>]*>/g, ''), /\+ ---\+ metadata:\+ {3}name: new$/)
 })
 
@@ -189,7 +195,7 @@ test('of several requests, the one that decides is shown, with the answer for al
 
 for (const [uri, name] of [
   ['file:///a/b/my%20policy.yaml', 'my policy.yaml'],
-  ['untitled:Untitled-1', 'untitled:Untitled-1'],
+  ['untitled:Untitled-1', 'Untitled-1'],
   ['file:///a/100%.yaml', '100%.yaml'],
 ] as const) {
   test(`${uri} is called ${name}`, () => assert.equal(fileNameOfUri(uri), name))
@@ -210,7 +216,7 @@ for (const [uris, names] of [
   ],
   [
     ['file:///netpol.yaml', 'untitled:Untitled-1'],
-    ['netpol.yaml', 'untitled:Untitled-1'],
+    ['netpol.yaml', 'Untitled-1'],
   ],
 ] as const) {
   test(`together, ${uris.join(' and ')} are called ${names.join(' and ')}`, () =>

@@ -45,7 +45,7 @@ test('the summary has the most frequent causes, and the output has the words of 
 })
 
 test('a page has the button in place of the advice, but only where the editor can download', () => {
-  const [button, advice] = [/command:whichrule\.download/, /whichrule download/]
+  const [button, advice] = [/<button [^>]*whichrule\.download/, /whichrule download/]
   assert.match(answerNotesHtml([DOWNLOAD_ADVICE], true), button)
   assert.doesNotMatch(answerNotesHtml([DOWNLOAD_ADVICE], true), advice)
   assert.doesNotMatch(answerNotesHtml([DOWNLOAD_ADVICE], false), button)

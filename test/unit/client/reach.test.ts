@@ -55,10 +55,13 @@ const RESULT = {
   notes: ['<note>'],
 }
 
-test('a page with a picture runs no script, loads nothing, and has no style but its own', () => {
+test('a page with a picture loads nothing, and has no style or script but its own', () => {
   const page = renderReachPage(RESULT, FOCUS, 'once')
-  assert.match(page, /Content-Security-Policy" content="default-src 'none'; style-src 'nonce-once'"/)
-  assert.doesNotMatch(page, /<script|<link|<img|style="|\son[a-z]+=/)
+  assert.match(
+    page,
+    /Content-Security-Policy" content="default-src 'none'; style-src 'nonce-once'; script-src 'nonce-once'"/,
+  )
+  assert.doesNotMatch(page, /<script(?! nonce="once">)|<link|<img|style="|\son[a-z]+=/)
   assert.match(page, /<style nonce="once">/)
 })
 

@@ -97,9 +97,6 @@ describe('inlay hints of a NetworkPolicy', () => {
 
   it('JSON has them after its colons and values', () => {
     const json = '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","spec":{"podSelector":{}}}'
-    assert.match(
-      hinted(json),
-      /"spec":\{"podSelector":\{\}‹all pods in the namespace›\}\}/,
-    )
+    assert.match(hinted(json), /"spec":\{"podSelector":\{\}‹all pods in the namespace›\}\}/)
   })
 })

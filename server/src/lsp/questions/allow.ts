@@ -23,7 +23,7 @@ export const handleAllow = async (text: OpenText, params: unknown): Promise<Task
 
 /**
  * Finds the edits that allow a request or, with the parameter `level`, make the file's audit policy log it at that
- * level. `reason` has advice, and says why an edit is missing or not needed.
+ * level. The search only has advice for its best edit.
  */
 function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<AllowResult> {
   const { encoding } = text.session.client
@@ -42,15 +42,16 @@ function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, pa
   const nothingToDo = level ? `The request already has level ${level}.` : 'Nothing in the files denies the request.'
   const reasons = remaining.map(({ request, reason }) => `No edit for ${request}. ${withPeriod(reason)}`)
   return {
-    edits: edits.map(edit => ({
+    edits: edits.map((edit, index) => ({
       title: edit.title,
+      advice: index === 0 ? [...reasons, ...advice] : reasons,
       objects:
         edit.objects && formatEditTitleComment(edit) + formatSideEffectsComment(edit) + formatObjectsToApply(edit),
       files: edit.files.map(({ uri, text: after }) =>
         toEditedFile(uri, snapshot.files.get(uri)?.text(), after, encoding),
       ),
     })),
-    reason: [...reasons, ...advice].join(' ') || (edits.length === 0 ? nothingToDo : undefined),
+    reason: edits.length > 0 ? undefined : [...reasons, ...advice].join(' ') || nothingToDo,
   }
 }
 

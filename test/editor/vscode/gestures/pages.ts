@@ -16,7 +16,7 @@ export const pages = (page: Page) => {
 
   /** The visible rows of the answer, without its buttons and its rules. */
   const answer = async (): Promise<AnswerRow[]> => {
-    const rows = answerPage.locator('.row:visible:not(.button, .tree .row)')
+    const rows = answerPage.locator('.row:visible:not(.tree .row)')
     return await readRows(rows.filter({ hasNotText: /^All rules$/ }))
   }
 
@@ -48,7 +48,7 @@ export const pages = (page: Page) => {
   const toggleRule = async (label: string): Promise<void> => await (await findRule(label)).getByRole('img').click()
 
   /** The first visible button of the answer with this name. */
-  const answerButton = (name: string): Locator => answerPage.locator('.button:visible', { hasText: name }).first()
+  const answerButton = (name: string): Locator => answerPage.locator('button:visible', { hasText: name }).first()
 
   return { answerPage, editorPage, answer, rules, clickRule, toggleRule, answerButton }
 }
