@@ -48,9 +48,6 @@ test('an answer starts at the rule that decides, and a folded row has the others
 
     await code.page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' })
     await code.answerPage.locator('body.vscode-high-contrast').waitFor()
-    const readBorder = (name: string) =>
-      code.answerButton(name).evaluate(button => button.ownerDocument.defaultView?.getComputedStyle(button).border)
-    assert.equal(await readBorder('Apply'), await readBorder('Cancel'))
     await code.screenshot('answer-high-contrast')
   })
 })
@@ -100,9 +97,23 @@ test('the keyboard alone leads into the answer, presses its buttons, and returns
 
     await code.answerButton('Allow This').press('Enter')
     await seeFocus(/^Apply$/)
-    await code.screenshot('answer-keyboard')
     await keyboard.press('Space')
     await seeVerdict(code, 'Allowed with your edit')
+  })
+})
+
+test('in a high contrast theme, Apply has the border of the other buttons', async () => {
+  await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml' }, async code => {
+    await code.input.openBy(() => code.run('Preferences: Color Theme'))
+    await code.input.type('Dark High Contrast')
+    await code.input.pick('Dark High Contrast')
+    await ask(code, 'delete pods -n shop --as shop/web')
+    await code.answerPage.locator('body.vscode-high-contrast').waitFor()
+    await code.answerButton('Allow This').click()
+    const readBorder = (name: string) =>
+      code.answerButton(name).evaluate(button => button.ownerDocument.defaultView?.getComputedStyle(button).border)
+    assert.equal(await readBorder('Apply'), await readBorder('Cancel'))
+    await code.screenshot('answer-borders')
   })
 })
 

@@ -12,7 +12,7 @@ const file = 'internal/controller/backup.go'
 const FORBIDDEN =
   'User "system:serviceaccount:backup-system:controller" cannot delete resource "jobs" in API group "batch" in the namespace "shop"'
 
-const ADVICE = /is generated from markers/
+const ADVICE = /has a copy of this role/
 
 test('a person repairs a marker, and follows a 403 to another one, starting in a Go file', async () => {
   await inWindow({ folder, file }, async code => {

@@ -19,6 +19,13 @@ test('an empty file offers the SD-EWAN Role for "role" and "sdewan", before and 
   })
 })
 
+test('before the server starts, the snippets have the order of their file', async () => {
+  await inWindow({ folder, file: 'new.yaml' }, async code => {
+    await code.type('csi')
+    await eventually(async () => assert.equal((await code.complete())[0], 'CSIDriver with tokens in secrets'))
+  })
+})
+
 /** Replaces the whole text with a word, and waits for the snippet in the list. */
 async function seeSnippetFor(code: VsCode, word: string): Promise<void> {
   for (const key of ['Escape', 'Control+A', 'Delete']) await code.page.keyboard.press(key)

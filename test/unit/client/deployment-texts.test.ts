@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { isWorthShowing } from '../../../client/src/deployment/texts.ts'
 import type { CurrentDeployment } from '../../../server/src/lsp/protocol.ts'
 
-const PLAIN_FILES: CurrentDeployment = { names: [], gaps: [], assumptions: [], isSelected: false }
+const PLAIN_FILES: CurrentDeployment = { names: [], gaps: [], assumptions: [], isSelected: false, configuration: '' }
 
 test.for<[Partial<CurrentDeployment>, boolean]>([
   [{}, false],
