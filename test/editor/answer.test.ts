@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
+import { cpSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
+import { folderWith } from '../unit/cli/in-process.ts'
 import { inWindow } from './in-window.ts'
 import { eventually, type VsCode } from './vscode/index.ts'
 
@@ -103,10 +105,10 @@ test('the keyboard alone leads into the answer, presses its buttons, and returns
 })
 
 test('in a high contrast theme, Apply has the border of the other buttons', async () => {
-  await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml' }, async code => {
-    await code.input.openBy(() => code.run('Preferences: Color Theme'))
-    await code.input.type('Dark High Contrast')
-    await code.input.pick('Dark High Contrast')
+  // A theme in the user settings would also apply to the windows of other tests.
+  const folder = folderWith({ '.vscode/settings.json': '{ "workbench.colorTheme": "Default High Contrast" }' })
+  cpSync(folderNamed('many-rules'), folder, { recursive: true })
+  await inWindow({ folder, file: 'rbac.yaml' }, async code => {
     await ask(code, 'delete pods -n shop --as shop/web')
     await code.answerPage.locator('body.vscode-high-contrast').waitFor()
     await code.answerButton('Allow This').click()

@@ -44,7 +44,7 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
     await allow(code)
     await seeAnswer(code, /Allowed/)
     await eventually(async () => assert.match(readFileSync(join(code.folder, file), 'utf8'), /watch;create;delete\n/))
-    assert.match(JSON.stringify(await code.answer()), ADVICE)
+    await eventually(async () => assert.match(JSON.stringify(await code.answer()), ADVICE))
     await code.screenshot('operator-allowed')
 
     await code.open('config/rbac/role.yaml')
