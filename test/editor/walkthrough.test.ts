@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { inject, onTestFinished, test } from 'vitest'
+import { typeAndFixMistake } from './type-mistake.ts'
 import { eventually, startVsCode, type VsCode, withWindow } from './vscode/index.ts'
 
 const size = { width: 1440, height: 900, scale: 1 }
@@ -36,6 +37,8 @@ async function chooseSnippet(code: VsCode): Promise<void> {
   await code.page.locator('.suggest-widget.visible .monaco-list-row.focused', { hasText: 'Audit policy' }).waitFor()
   await code.page.keyboard.press('Enter')
   await eventually(async () => assert.equal((await code.lenses())[0], 'Explain match'))
+  for (const key of ['Escape', 'Escape', 'Control+Home']) await code.page.keyboard.press(key)
+  await typeAndFixMistake(code, { correct: 'None', wrong: 'none' })
 }
 
 async function explainMatch(code: VsCode): Promise<void> {

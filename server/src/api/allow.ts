@@ -39,4 +39,6 @@ export interface AllowEdit {
   subjectCount: number
   /** The deployments that still deny a request, because they have their own copy of the edited object. */
   otherCopies?: string[]
+  /** The steps that remain after this edit, in sentences: running a generator, or editing other copies. */
+  advice?: string[]
 }

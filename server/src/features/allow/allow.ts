@@ -81,11 +81,11 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
   const withoutEdits = { edits: [], isAllowed: !best, ...(notes.length > 0 && { notes }), remaining }
   if (!best) return withoutEdits
 
-  const offered = yield* mapTask(yield* withExactSecond(edits, search), edit => describeEdit(edit, search))
+  const offered = yield* mapTask(yield* withExactSecond(edits, search), edit => describeWithAdvice(edit, search))
   const otherCopies = offered[0]?.otherCopies ?? []
   const otherSearches = forOtherCopies.map(ofCopy => ({ ...common, questions: ofCopy }))
   offered.push(...(yield* editOtherCopies(otherCopies, otherSearches)))
-  const advice = [...(yield* adviseAfterEdit(best, otherCopies, search)), ...omissions]
+  const advice = [...(offered[0]?.advice ?? []), ...omissions]
   return {
     ...withoutEdits,
     edits: distinctBy(offered, ({ files, objects }) => JSON.stringify([files, objects])),
@@ -93,12 +93,19 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
   }
 }
 
+/** Describes an edit together with the steps that remain after it. */
+function* describeWithAdvice(edit: VerifiedEdit, search: Search): Task<AllowEdit> {
+  const described = yield* describeEdit(edit, search)
+  const advice = yield* adviseAfterEdit(edit, described.otherCopies ?? [], search)
+  return advice.length > 0 ? { ...described, advice } : described
+}
+
 /** The best edit for each copy that the first edit leaves alone. */
 function* editOtherCopies(names: readonly string[], searches: readonly Search[]): Task<AllowEdit[]> {
   const needed = searches.filter(({ questions }) => questions.some(({ copy }) => copy && names.includes(copy.name)))
   const edits = yield* mapTask(needed, function* (search) {
     const [edit] = (yield* searchEdits(search)).edits
-    return edit ? [yield* describeEdit(edit, search)] : []
+    return edit ? [yield* describeWithAdvice(edit, search)] : []
   })
   return edits.flat()
 }

@@ -23,7 +23,7 @@ export const handleAllow = async (text: OpenText, params: unknown): Promise<Task
 
 /**
  * Finds the edits that allow a request or, with the parameter `level`, make the file's audit policy log it at that
- * level. The search only has advice for its best edit.
+ * level.
  */
 function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<AllowResult> {
   const { encoding } = text.session.client
@@ -44,7 +44,7 @@ function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, pa
   return {
     edits: edits.map((edit, index) => ({
       title: edit.title,
-      advice: index === 0 ? [...reasons, ...advice] : reasons,
+      advice: [...reasons, ...(index === 0 ? advice : (edit.advice ?? []))],
       objects:
         edit.objects && formatEditTitleComment(edit) + formatSideEffectsComment(edit) + formatObjectsToApply(edit),
       files: edit.files.map(({ uri, text: after }) =>
