@@ -82,8 +82,6 @@ test('the server stays offline until it is asked to download, and then the answe
   const editor = await openEditor()
   const before = await editor.explain()
   assert.deepEqual([before.word, before.needsDownload], ['Depends', true])
-  const { textDocument } = editor
-  assert.equal((await editor.connection.sendRequest(WorkloadsRequest, { textDocument }))?.needsDownload, true)
   assert.equal(existsSync(editor.cache), false)
 
   assert.deepEqual(await editor.download(), { downloaded: [KILN], failures: [] })

@@ -110,10 +110,14 @@ test('The page names each link for screen readers, and takes names for text', as
   assert.match(page, /content="default-src 'none'; style-src 'nonce-once'; script-src 'nonce-once'"/)
 })
 
-test('A picture has a remark about most of its boxes only once', async () => {
-  const result = await (await open(writeServers(3, 'pay') + PAYMENTS)).reach({ namespace: 'pay' })
-  assert('svg' in result)
-  const text = [...result.svg.matchAll(/<text class="dim"[^>]*>(.*?)</g)].map(([, line]) => line).join(' ')
-  assert.equal(text.split('not isolated for egress').length, 2)
-  assert.match(text, /Each workload of pay except pay\/ ?ledger: not isolated for egress\./)
+test("Pods that only a policy's selector describes have rows that are explained", async () => {
+  const spec =
+    '{podSelector: {matchLabels: {database: grain}}, ingress: [{from: [{namespaceSelector: {}, podSelector: {matchLabels: {app: w0}}}], ports: [{port: 5432}]}]}'
+  const policy = `---\n{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: db, namespace: silo}, spec: ${spec}}\n`
+  const { overview, explain } = await open(writeServers(7) + policy)
+  const request =
+    findRow(await overview(), 'shop/w0 → pods with database=grain in silo').pairs[0]?.request ?? assert.fail()
+  const result = await explain(request)
+  const outcome = result && 'answers' in result ? result.answers[0]?.explanations[0]?.outcome : undefined
+  assert.equal(outcome && 'allowed' in outcome && outcome.allowed, true, request)
 })

@@ -147,11 +147,14 @@ test('Workloads and namespaces are listed, with the workload at the cursor', asy
   assert.deepEqual((await workloads(client, URI, { line: 5, character: 0 })).here, { namespace: 'db' })
 })
 
-test('Files without workloads have an empty list', async () => {
+test('A policy without workloads lists the pods that it selects', async () => {
   const client = await startClient()
   client.open(POLICY)
   const { lists, svg } = await ask(client)
-  assert.deepEqual(lists, [])
+  assert.deepEqual(
+    lists.map(({ workloads, isReachedBy }) => [workloads[0]?.text, isReachedBy.map(row => `${row.with} ${row.ports}`)]),
+    [['every pod in db', ['pods with app=web in every namespace TCP 5432']]],
+  )
   assert.match(svg, /^<svg /)
   assert.deepEqual(await workloads(client, URI, { line: 2, character: 0 }), { namespaces: [], workloads: [], here: {} })
 })

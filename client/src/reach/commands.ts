@@ -21,10 +21,8 @@ export function registerReachCommand(context: ExtensionContext, server: Server):
     if (!editor || !isManifest(editor.document))
       return tell(l10n.t('Open a manifest first. It determines which files are read.'))
     const workloadsResult = await workloadsAt(editor, server)
-    // If remote charts have the workloads, the page offers their download.
-    if (!workloadsResult || (workloadsResult.workloads.length === 0 && !workloadsResult.needsDownload))
-      return tell(l10n.t('These files have no workloads, such as Pods or Deployments.'))
-    const scope = workload && workloadsResult.workloads.includes(workload) ? { workload } : workloadsResult.here
+    const scope =
+      workload && workloadsResult?.workloads.includes(workload) ? { workload } : (workloadsResult?.here ?? {})
     await focus(editor.document.uri.toString(), scope)
   }
   context.subscriptions.push(

@@ -20,7 +20,7 @@ interface Focus {
 /** The page with allowed connections: one list for many workloads, or a picture with lists below it. */
 export function renderReachPage(result: ReachResult, focus: Focus, nonce: string, canDownload = false): string {
   const { title } = result
-  const notes = answerNotesHtml(result.notes, canDownload)
+  const notes = answerNotesHtml(result.notes, canDownload) + foldedNotesHtml(result.deploymentNotes)
   const top = (style: string) => `<style nonce="${nonce}">${STYLE}${style}</style>\n${focusHtml(focus)}`
   if ('sections' in result) {
     const body = [top(OVERVIEW_STYLE), renderOverview(result, focus.uri), notes].join('\n')
@@ -29,9 +29,14 @@ export function renderReachPage(result: ReachResult, focus: Focus, nonce: string
   const picture =
     result.lists.length > 0
       ? `<div class="picture" tabindex="0">${result.svg}</div>`
-      : '<p>No workloads in these files.</p>'
-  return renderPageHtml({ title, nonce, body: [top(''), picture, notes, ...result.lists.map(listHtml)].join('\n') })
+      : '<p>No workloads or network policies in these files.</p>'
+  return renderPageHtml({ title, nonce, body: [top(''), picture, ...result.lists.map(listHtml), notes].join('\n') })
 }
+
+const foldedNotesHtml = (notes: readonly string[]): string =>
+  notes.length > 0
+    ? `<details class="about"><summary>About these files</summary>${answerNotesHtml(notes, false)}</details>`
+    : ''
 
 function focusHtml({ uri, scope: shown, workloads: workloadsResult }: Focus): string {
   const links = listDiagramScopeChoices(workloadsResult).map(({ label, scope }) => {
@@ -44,10 +49,14 @@ function focusHtml({ uri, scope: shown, workloads: workloadsResult }: Focus): st
 
 const listHtml = ({ workloads, reaches, isReachedBy }: ReachList): string =>
   `<section class="reach"><h2>${workloads.map(sentencePartHtml).join(', ')}</h2>
-${rowsHtml('Reaches', reaches)}${rowsHtml('Is reached by', isReachedBy)}</section>`
+${rowsHtml('incoming', isReachedBy)}${rowsHtml('outgoing', reaches)}</section>`
 
-const rowsHtml = (head: string, rows: readonly ReachRow[]): string =>
-  rows.length > 0 ? tableHtml(['Ports', head, 'Because of'], rows.map(rowOf)) : `<p>${head} nothing.</p>`
+const PEER_HEADINGS = { incoming: 'Incoming from', outgoing: 'Outgoing to' } as const
+
+const rowsHtml = (direction: keyof typeof PEER_HEADINGS, rows: readonly ReachRow[]): string =>
+  rows.length > 0
+    ? tableHtml(['Ports', PEER_HEADINGS[direction], 'Reason'], rows.map(rowOf))
+    : `<p>No ${direction} connections.</p>`
 
 const rowOf = ({ ports, with: others, because }: ReachRow) => ({
   cells: [escapeHtml(ports), others.map(escapeHtml).join(', '), because.map(sentencePartHtml).join('')],
@@ -56,7 +65,8 @@ const rowOf = ({ ports, with: others, because }: ReachRow) => ({
 const STYLE = `
 body .whichrule-reach { --wr-back: var(--vscode-editor-background); --wr-text: var(--vscode-editor-foreground); --wr-dim: var(--vscode-descriptionForeground); --wr-line: var(--vscode-descriptionForeground); --wr-node: var(--vscode-editorWidget-background); --wr-edge: var(--vscode-contrastBorder, var(--vscode-descriptionForeground)); --wr-mark: var(--vscode-textLink-activeForeground); }
 .picture { overflow-x: auto; }
-.focus { margin: 0.8em 0; }
+.picture svg { max-width: 100%; height: auto; }
+.focus, .about { margin: 0.8em 0; }
 .focus ul { columns: 12em; list-style: none; margin: 0.4em 0; padding: 0 1em; line-height: 1.6; }
 @media (max-width: 500px) {
   .reach tr { display: grid; grid-template-columns: 6em 1fr; }

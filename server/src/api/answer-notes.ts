@@ -32,6 +32,9 @@ export const listSetValues = ({ assumptions }: Pick<AboutDeployments, 'assumptio
 
 export const titleOfDeployment = (name: string): string => (name === '.' ? 'the current folder' : name)
 
+/** Starts the note that names the deployments of a list, and those that it leaves out. */
+export const LIST_IS_FOR = 'This list is for'
+
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
 
 /** Ends the remark on a pasted denial that the files allow. The next remark says what the cause can be. */

@@ -39,15 +39,20 @@ export interface Reach extends AboutDeployments {
 
 export type ReachEnd = ReachWorkload | OtherPods
 
-/** A Pod, or the pods of a Deployment or another workload. */
+/**
+ * A Pod, the pods of a Deployment or another workload, or pods that only the podSelector of a policy describes, such as those
+ * that an operator creates. These have `podLabels`, an empty kind and name, and the selector as their place.
+ */
 export interface ReachWorkload {
   type: 'workload'
-  /** "shop/web", or "shop/Deployment/web" if several kinds have the same name. */
+  /** "shop/web", or "shop/Deployment/web" if several kinds have the same name; "pods with app=db in shop". */
   title: string
   kind: string
   /** "" if the files do not name it. */
   namespace: string
   name: string
+  /** The labels that the selector requires. The pods are evaluated with no others. */
+  podLabels?: Record<string, string>
   /** Ends with the same number are in one namespace, and all policies treat them the same. */
   group: number
   /** The pod uses hostNetwork, for which policies are not defined. */

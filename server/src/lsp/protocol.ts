@@ -140,6 +140,8 @@ export interface ReachPicture {
   /** The connections of each workload. */
   lists: ReachList[]
   notes: string[]
+  /** Which files were read, and with which assumptions. */
+  deploymentNotes: string[]
 }
 
 /** For more workloads than a picture can show. */
@@ -149,6 +151,7 @@ export interface ReachOverview {
   /** The sentence about all pairs without a row. */
   denied: string
   notes: string[]
+  deploymentNotes: string[]
 }
 
 export interface ReachOverviewRow {
@@ -239,8 +242,6 @@ export interface WorkloadsResult {
   namespaces: string[]
   /** "shop/Deployment/web" */
   workloads: string[]
-  /** A download would close a gap, and so may add workloads. */
-  needsDownload?: true | undefined
   /** The workload and namespace at the `position` of the request. */
   here: { namespace?: string; workload?: string }
 }

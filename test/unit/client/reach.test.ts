@@ -53,6 +53,7 @@ const RESULT = {
     },
   ],
   notes: ['<note>'],
+  deploymentNotes: ['In <prod>'],
 }
 
 test('a page with a picture loads nothing, and has no style or script but its own', () => {
@@ -66,7 +67,20 @@ test('a page with a picture loads nothing, and has no style or script but its ow
 })
 
 test('a page without workloads says so', () => {
-  assert.match(renderReachPage({ ...RESULT, lists: [] }, FOCUS, 'once'), /No workloads in these files/)
+  assert.match(
+    renderReachPage({ ...RESULT, lists: [] }, FOCUS, 'once'),
+    /No workloads or network policies in these files/,
+  )
+})
+
+test('a workload without connections says so for each direction', () => {
+  const page = renderReachPage({ ...RESULT, lists: [{ workloads: [], reaches: [], isReachedBy: [] }] }, FOCUS, 'once')
+  assert.match(page, /<p>No incoming connections\.<\/p><p>No outgoing connections\.<\/p>/)
+})
+
+test('the notes about deployments are folded below the tables', () => {
+  const page = renderReachPage(RESULT, FOCUS, 'once')
+  assert.match(page.slice(page.lastIndexOf('</table>')), /<details class="about">.*In &lt;prod&gt;.*<\/details>/s)
 })
 
 test('a link keeps the URI of the file, although VS Code decodes it twice', () => {

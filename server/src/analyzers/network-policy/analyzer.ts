@@ -10,7 +10,7 @@ import { nullLabelFindings } from '../validation/label-without-value.ts'
 import { findConnectionObstacle } from './allow/obstacle.ts'
 import { diffConnections } from './diff/connection-changes.ts'
 import { editing } from './editor/editing.ts'
-import { policyPartitionKey } from './evaluate/policies.ts'
+import { namespacesWithPolicies, policyPartitionKey } from './evaluate/policies.ts'
 import { createConnectionExplainer } from './explain/explain.ts'
 import type { NetworkPolicy } from './model.ts'
 import { withOtherPolicyApis } from './other-apis.ts'
@@ -48,7 +48,12 @@ const analyzer = defineAnalyzer<PolicyContext>({
     explain: (objects, context) =>
       createConnectionExplainer(objects, object => readNetworkPolicyObject(object, context), context),
     reach: (objects, context, scope) =>
-      computeNetworkReach(context.cluster, createEvaluatorForObjects(objects, context), scope),
+      computeNetworkReach(
+        context.cluster,
+        namespacesWithPolicies(objects),
+        createEvaluatorForObjects(objects, context),
+        scope,
+      ),
     obstacle: findConnectionObstacle,
     diff: diffConnections,
   },

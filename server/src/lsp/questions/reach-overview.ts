@@ -1,11 +1,11 @@
-import type { Reach, ReachAddresses } from '../../api/reach.ts'
+import type { Reach, ReachAddresses, ReachWorkload } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { countInWords, listFirstNames } from '../../base/wording.ts'
 import { parseIp } from '../../kubernetes/ip.ts'
 import { type PeerConnection, type PeerMember, sortPeers } from '../../output/connections/overview/connections.ts'
 import { listPeerTitles } from '../../output/connections/overview/names.ts'
 import { buildOverview, OVERVIEW_SIGNS, type OverviewRow } from '../../output/connections/overview/overview.ts'
-import { formatReachTitle, reachListNotes } from '../../output/connections/picture/notes.ts'
+import { formatReachTitle, reachListNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
 import { verdictReasonParts } from '../../output/connections/words.ts'
 import { parseConnectionEnd } from '../../request/connection.ts'
 import type { ReachOverview, ReachOverviewRow, ReachPair } from '../protocol.ts'
@@ -21,7 +21,7 @@ export function toReachOverview(reach: Reach): ReachOverview {
       rows: rows.slice(0, DISPLAY_LIMITS.entries).map(row => toRow(reach, row)),
     })),
     denied: missingRows > 0 ? describeMissingRows(missingRows) : denied,
-    notes: reachListNotes(reach),
+    ...splitPageNotes(reach, reachListNotes(reach)),
   }
 }
 
@@ -77,14 +77,21 @@ const CLUSTER_ENDS: ReadonlyMap<string, string> = new Map([
 
 /**
  * Returns how a request names one end of a connection. Returns undefined for an end that a request cannot name, such as
- * the pods of a selector or "*.example.com".
+ * the pods of a rule's peer or "*.example.com".
  */
 function nameInRequest(end: PeerMember): string | undefined {
-  if ('uri' in end) return isValidEnd(end.title) ? end.title : undefined
+  if ('uri' in end) return nameWorkload(end)
   if ('ranges' in end && end.ranges.length > 0) return chooseAddress(end)
   // An end without addresses can be a host name of a Cilium policy. A dot in its title is taken as the sign of one.
   const isHostName = 'ranges' in end && end.title.includes('.') && isValidEnd(end.title)
   return isHostName ? end.title : CLUSTER_ENDS.get(end.title)
+}
+
+function nameWorkload({ title, namespace, podLabels }: ReachWorkload): string | undefined {
+  if (!podLabels) return isValidEnd(title) ? title : undefined
+  const labels = Object.entries(podLabels).map(([key, value]) => `${key}=${value}`)
+  const text = `${namespace === '' ? '' : `${namespace}/`}(${labels.join(',')})`
+  return labels.length > 0 && isValidEnd(text) ? text : undefined
 }
 
 const isValidEnd = (text: string): boolean => !('problem' in parseConnectionEnd({ text, offset: 0, quoted: false }))

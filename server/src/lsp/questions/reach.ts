@@ -4,7 +4,7 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { listConnections, READABLE } from '../../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../../output/connections/lists.ts'
-import { formatReachTitle, reachNotes } from '../../output/connections/picture/notes.ts'
+import { formatReachTitle, reachNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
 import { buildReachPicture } from '../../output/connections/picture/picture.ts'
 import { shortenLists } from '../../output/connections/short-lists.ts'
 import { renderReachSvg } from '../../output/connections/svg/svg.ts'
@@ -38,7 +38,7 @@ function* answerReach({ snapshot, options }: QueryContext, { session }: OpenText
   return fitsInPicture(reach) ? toPicture(reach, params) : toReachOverview(reach)
 }
 
-/** One workload always has a picture, because all of its lines meet at one box. */
+/** One workload always has a picture, however many peers it has. */
 function fitsInPicture(reach: Reach): boolean {
   if (reach.inScope <= 1) return true
   if (reach.inScope > DISPLAY_LIMITS.picturedWorkloads) return false
@@ -53,7 +53,7 @@ function toPicture(reach: Reach, params: unknown): ReachPicture {
     title: formatReachTitle(reach),
     svg: renderPicture(reach, params, notes),
     lists: short.lists.map(list => toList(reach, list)),
-    notes,
+    ...splitPageNotes(reach, notes),
   }
 }
 

@@ -1,5 +1,4 @@
 import type { Task } from '../../base/task.ts'
-import { canBeDownloaded } from '../../cluster/gap.ts'
 import { findDeployedObjectsAt } from '../../features/editor/deployed-objects.ts'
 import {
   findManifestAt,
@@ -33,11 +32,9 @@ function* listWorkloads({ snapshot, options }: QueryContext, text: OpenText, par
   const object = findObjectAtCursor(text, deployed, params)
   const { namespace, workload } = findWorkloadScopes(object, options.namespace)
   const addresses = workloads.map(formatWorkloadAddress).sort()
-  const needsDownload = deployed.chosen.some(({ gaps }) => gaps.some(canBeDownloaded))
   return {
     namespaces,
     workloads: addresses,
-    ...(needsDownload && { needsDownload }),
     here: {
       ...(namespace !== undefined && namespaces.includes(namespace) && { namespace }),
       ...(workload !== undefined && addresses.includes(workload) && { workload }),

@@ -51,7 +51,7 @@ function listTables({ members, reaches, isReachedBy }: WorkloadConnections): str
 
 const listTable = (title: string, lists: readonly EndpointGroup[]): string =>
   table(
-    [title, 'Ports', 'Because of'],
+    [title, 'Ports', 'Reason'],
     lists.map(({ titles, ports, reason }) => [titles.join(', '), ports, reason].map(escapeMarkdown)),
   )
 

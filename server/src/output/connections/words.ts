@@ -44,7 +44,7 @@ export interface ReasonPart {
   policy?: number
 }
 
-/** The reason for the verdict: "ingress rule 1 of db/from-shop", "no policy", "denied at ingress by db/deny". */
+/** The reason for the verdict: "ingress rule 1 of db/from-shop", "not restricted", "denied at ingress by db/deny". */
 export const verdictReasonInWords = (reach: Reach, verdict: ReachVerdict): string =>
   verdictReasonParts(reach, verdict)
     .map(({ text }) => text)
@@ -96,7 +96,7 @@ function ruleReasonParts(
     {
       text: [egress, ingress].some(({ why }) => why === 'policies' || why === 'node-local')
         ? 'no rule denies it'
-        : 'no policy',
+        : 'not restricted',
     },
   ]
 }

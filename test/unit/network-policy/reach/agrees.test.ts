@@ -5,7 +5,7 @@ import type { Connection, End, Reach, ReachWorkload, SourceText } from '../../..
 import { openWorkspace, reach } from '../../../../server/src/index.ts'
 import { runsOf, sampleOf } from '../../../amount.ts'
 import { effective } from '../../diff/random-requests.ts'
-import { allows, policiesOn, rulesOn, tellingAddresses, tellingPorts, verdictOn } from './lookup.ts'
+import { allows, policiesOn, rulesOn, tellingAddresses, tellingPorts, verdictOn, withUnusedLabel } from './lookup.ts'
 import { POD_IPS, policies, workloads } from './random-manifests.ts'
 import { NAMED_ENDS, OTHER_KINDS, OTHER_PORTS } from './random-other-kinds.ts'
 import { OWN, scenarioSets, setsOf } from './sets.ts'
@@ -109,8 +109,10 @@ function pairsOf({ ends }: Reach): Pick<Connection, 'from' | 'to'>[] {
 const outsideOf = (groups: ReachWorkload['outside']['to']): string[] =>
   tellingAddresses(groups).filter(ip => !POD_IPS.some(own => own === ip))
 
-const endOf = ({ kind, namespace, name }: ReachWorkload): End =>
-  kind === 'Pod' ? { namespace, podName: name } : { namespace, workload: { kind, name } }
+function endOf({ kind, namespace, name, podLabels }: ReachWorkload): End {
+  if (podLabels) return { namespace, podLabels: withUnusedLabel(podLabels) }
+  return kind === 'Pod' ? { namespace, podName: name } : { namespace, workload: { kind, name } }
+}
 
 describe('every cell of the matrix says what explain says', () => {
   for (const set of [...sampleOf(scenarioSets(), 10), ...sampleOf(setsOf(OWN), 10)])
@@ -125,6 +127,19 @@ describe('every cell of the matrix says what explain says', () => {
       }),
       { numRuns: runsOf(30) },
     ))
+
+  it('if the policies are the only objects', () => {
+    let selectors = 0
+    fc.assert(
+      fc.property(policies, items => {
+        const texts = [{ uri: 'a.yaml', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) }]
+        selectors += reach(texts).inScope
+        assertAgrees(texts)
+      }),
+      { numRuns: runsOf(30) },
+    )
+    assert(selectors > 0)
+  })
 
   it.each(Object.entries(OTHER_KINDS))('with policies of %s', (_, others) =>
     fc.assert(

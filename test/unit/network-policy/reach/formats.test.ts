@@ -3,6 +3,7 @@ import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 import { formatReach } from '../../../../server/src/output/connections/formats.ts'
 import { renderReachSvg } from '../../../../server/src/output/connections/svg/svg.ts'
+import { writeWorkload } from '../../../lsp/mall.ts'
 import { OWN, scenarioSets, setsOf } from './sets.ts'
 
 /** Names that the API server would reject, but that are still read. */
@@ -58,7 +59,7 @@ describe('a picture as SVG', () => {
   it('has a title and a description, and colours for light and dark', () => {
     const svg = renderReachSvg(hostile('web'))
     assert.match(svg, /<title id="whichrule-reach-title">Allowed connections<\/title>/)
-    assert.match(svg, /<desc id="whichrule-reach-desc">any pod to web\/web: TCP 80, ingress rule 1 of web\/web\./)
+    assert.match(svg, /<desc id="whichrule-reach-desc">[^<]*any pod to web\/web: TCP 80, ingress rule 1 of web\/web\./)
     assert.match(svg, /role="img" aria-labelledby="whichrule-reach-title whichrule-reach-desc"/)
     assert.match(svg, /prefers-color-scheme: dark/)
   })
@@ -83,20 +84,36 @@ describe('a picture as SVG', () => {
     const policy = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p, namespace: shop}, spec: {${peer('api')}, ${rules}}}`
     const texts = [{ uri: 'a.yaml', text: [...['api', 'db', 'job', 'web'].map(pod), policy].join('\n---\n') }]
     const boxes = renderReachSvg(reach(texts, { workload: 'shop/api' })).matchAll(
-      /class="node( focus)?"><title>shop\/(\w+)/g,
+      /class="node( focus)?"><title>shop\/(\w+)[^<]*<\/title><rect class="box" x="([\d.]+)"/g,
     )
     assert.deepEqual(
-      Array.from(boxes, ([, focus = '', name]) => name + focus),
+      [...boxes].sort((a, b) => Number(a[3]) - Number(b[3])).map(([, focus = '', name]) => name + focus),
       ['job', 'web', 'api focus', 'db'],
     )
-    assert.doesNotMatch(renderReachSvg(reach(texts)), /node focus/)
+  })
+
+  it('shows 20 callers and 20 destinations in the width of an editor', () => {
+    const names = (prefix: string) => Array.from({ length: 20 }, (_, i) => `${prefix}-${i}`)
+    const rules = (key: string, prefix: string) =>
+      names(prefix).map((app, i) => ({
+        [key]: [{ podSelector: { matchLabels: { app } } }],
+        ports: [{ port: 8000 + i }],
+      }))
+    const policy = { ingress: rules('from', 'caller'), egress: rules('to', 'backend') }
+    const peers = [...names('caller'), ...names('backend')].map(
+      name => `---\n{apiVersion: v1, kind: Pod, metadata: {name: ${name}, namespace: shop, labels: {app: ${name}}}}\n`,
+    )
+    const text = [writeWorkload('shop', 'api', policy), ...peers].join('')
+    const svg = renderReachSvg(reach([{ uri: 'a.yaml', text }], { workload: 'shop/api' }))
+    assert.equal(svg.match(/class="edge"/g)?.length, 40)
+    assert(Number(/viewBox="0 0 ([\d.]+)/.exec(svg)?.[1]) < 700)
   })
 
   it('has only the ports on an arrow', () => {
     const labels = renderReachSvg(hostile('web')).matchAll(/<g class="edge">.*/g)
     assert.deepEqual(
       Array.from(labels, ([xml]) => xml.match(/[^>]+(?=<\/text>)/g)),
-      [['TCP 80']],
+      [['TCP 80'], ['TCP 80']],
     )
   })
 

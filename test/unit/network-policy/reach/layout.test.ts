@@ -1,25 +1,28 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { it } from 'vitest'
-import { layOutDiagram } from '../../../../server/src/output/connections/svg/layout.ts'
+import { type DiagramBox, layOutBands } from '../../../../server/src/output/connections/svg/layout.ts'
 
-const ROWS = 6
-const row = fc.nat(ROWS - 1)
-const arrow = fc
-  .record({ sources: fc.uniqueArray(row, { minLength: 1, maxLength: 2 }), target: row, label: fc.constant(['TCP 80']) })
-  .filter(({ sources, target }) => !sources.includes(target))
+const lines = fc.array(fc.string({ minLength: 1 }), { minLength: 1, maxLength: 3 })
+const rows = fc.array(fc.record({ name: lines, ports: lines }), { maxLength: 20 })
+const bands = fc.array(fc.record({ lines, callers: rows, destinations: rows }), { maxLength: 3 })
 
-it('lines of different sources never meet in a lane, where they would show a connection that is not allowed', () => {
-  const texts = Array.from({ length: ROWS }, () => ['web'])
+const EPSILON = 0.001
+const touches = (left: DiagramBox, right: DiagramBox) => Math.abs(left.x + left.width - right.x) < EPSILON
+const isBefore = (a: DiagramBox, b: DiagramBox) => a.x + a.width <= b.x + EPSILON || a.y + a.height <= b.y
+
+it('arrows lead from the callers on the left to the workload, and on to the destinations, and nothing overlaps', () =>
   fc.assert(
-    fc.property(fc.array(arrow), arrows => {
-      const spans = layOutDiagram(texts, arrows).arrows.map(({ lane, routes }, i) => {
-        const heights = routes.flat().map(({ y }) => y)
-        return { lane, sources: `${arrows[i]?.sources}`, top: Math.min(...heights), bottom: Math.max(...heights) }
-      })
-      for (const a of spans)
-        for (const b of spans)
-          assert(a.lane !== b.lane || a.sources === b.sources || a.bottom < b.top || b.bottom < a.top)
+    fc.property(bands, texts => {
+      const placed = layOutBands(texts).bands
+      for (const [i, { box: workload, rows }] of placed.entries()) {
+        for (const [j, { box, arrow }] of rows.entries()) {
+          const [from, to] = j < (texts[i]?.callers.length ?? 0) ? [box, workload] : [workload, box]
+          assert(touches(from, arrow) && touches(arrow, to))
+          assert(workload.y <= arrow.y && arrow.y + arrow.height <= workload.y + workload.height)
+        }
+      }
+      const boxes = placed.flatMap(({ box, rows }) => [box, ...rows.flatMap(row => [row.box, row.arrow])])
+      assert(boxes.every((a, i) => boxes.slice(i + 1).every(b => isBefore(a, b) || isBefore(b, a))))
     }),
-  )
-})
+  ))

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Connection, End, Reach, ReachRule, ReachVerdict, ReachWorkload } from '../../../../server/src/index.ts'
 import { formatIp, parseIp } from '../../../../server/src/kubernetes/ip.ts'
 
@@ -25,11 +26,15 @@ function holds(range: string, text: string): boolean {
   return first.family === ip.family && first.value <= ip.value && ip.value <= last.value
 }
 
-/** Pods that are known by their labels alone are in no matrix. */
+/** Explain takes the ports of any workload that has all labels of a request. No workload or selector has this label. */
+export const withUnusedLabel = (labels: Record<string, string>) => ({ ...labels, unused: 'label' })
+
+/** Pods that are known by their labels alone are only found if a policy's podSelector has exactly these labels. */
 function endAt({ ends }: Reach, end: End): number | undefined {
   if (!('namespace' in end)) return undefined
   const index = ends.findIndex(one => {
     if (one.type !== 'workload' || one.namespace !== end.namespace) return false
+    if (one.podLabels) return 'podLabels' in end && isDeepStrictEqual(withUnusedLabel(one.podLabels), end.podLabels)
     if ('workload' in end) return one.kind === end.workload.kind && one.name === end.workload.name
     return 'podName' in end && one.kind === 'Pod' && one.name === end.podName
   })

@@ -45,7 +45,7 @@ describe('What no NetworkPolicy decides', () => {
     const { between } = answers([pod('web'), pod('db'), policy('web', '"{{ .Values.app }}"', rules)])
     assert.deepEqual(between('db', 'web'), [
       'depends',
-      'template values, patches or unreadable text; NetworkPolicies as written: every port, no policy',
+      'template values, patches or unreadable text; NetworkPolicies as written: every port, not restricted',
     ])
   })
 

@@ -60,7 +60,7 @@ const DRAWINGS: Drawing[] = [
       policy('s', 'p', 'podSelector: { matchLabels: { app: a } }, ingress: [{ ports: [{ port: 80 }] }]'),
       policy('s', 'q', 'podSelector: { matchLabels: { app: b } }, policyTypes: [Egress]'),
     ],
-    lines: ['anyone not isolated for egress -> s/a: TCP 80'],
+    lines: ['any source that can send it -> s/a: TCP 80'],
   },
   {
     name: 'one line from any pod',
@@ -103,7 +103,7 @@ const DRAWINGS: Drawing[] = [
       ),
       policy('s', 'q', 'podSelector: { matchLabels: { app: b } }'),
     ],
-    lines: ['s/a -> anywhere not isolated for ingress: TCP 443'],
+    lines: ['s/a -> any destination that accepts it: TCP 443'],
   },
   {
     name: 'addresses by name',

@@ -1,15 +1,13 @@
 /** The pods that no file shows, as far as the files hint at them. */
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import type { LabelSelector } from '../../../objects/selectors.ts'
 import { formatNamespaceName } from '../../quoting.ts'
 import { holdsAsWritten } from '../../truth.ts'
 import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
-import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
-import { createEmptySelector, createPeer, type Peer } from '../model.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { allPolicyRules } from '../parts.ts'
-import { createPodForPeer } from '../reach/unseen-peers.ts'
+import { createPodForPeer, splitPeerByValue, subjectAsPeer } from '../reach/unseen-peers.ts'
 
 export interface UnseenPod {
   pod: PodEndpoint
@@ -24,12 +22,11 @@ export function createUnseenPods(
   policies: readonly IndexedPolicy[],
 ): UnseenPod[] {
   const [podsByKey, tried, allNamespaces] = [new Map<string, UnseenPod>(), new Set<string>(), new Set(namespaces)]
-  for (const { policy, namespace, api } of policies) {
-    const { podSelector, extension } = policy
-    const namespaceSelector =
-      namespace === CLUSTER_WIDE ? (extension?.namespaceSelector ?? createEmptySelector([])) : undefined
-    const subjectPeer = createPeer({ index: 0, path: [], podSelector, namespaceSelector })
-    for (const peer of [subjectPeer, ...allPolicyRules(policy).flatMap(({ peers }) => peers)].flatMap(withOneValue)) {
+  for (const indexed of policies) {
+    const { policy, namespace, api } = indexed
+    for (const peer of [subjectAsPeer(indexed), ...allPolicyRules(policy).flatMap(({ peers }) => peers)].flatMap(
+      splitPeerByValue,
+    )) {
       const pod = createPodForPeer(peer, namespace)
       if (!pod || tried.has(pod.key)) continue
       tried.add(pod.key)
@@ -43,23 +40,6 @@ export function createUnseenPods(
   }
   allNamespaces.delete('')
   return [...podsByKey.values(), ...Array.from(allNamespaces, namespace => ({ pod: withoutLabels(namespace) }))]
-}
-
-/** Each value of the operator In can be other pods. */
-const withOneValue = (peer: Peer): Peer[] => [
-  ...variantsOf(peer.podSelector).map(podSelector => ({ ...peer, podSelector })),
-  ...variantsOf(peer.namespaceSelector).map(namespaceSelector => ({ ...peer, namespaceSelector })),
-]
-
-function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
-  if (!selector) return []
-  const { matchExpressions: requirements } = selector
-  const variants = requirements.flatMap((requirement, i) =>
-    requirement.operator === 'In' && requirement.values.length > 1
-      ? requirement.values.map(value => requirements.with(i, { ...requirement, values: [value] }))
-      : [],
-  )
-  return variants.length > 0 ? variants.map(matchExpressions => ({ ...selector, matchExpressions })) : [selector]
 }
 
 export const podNamespaceInWords = (namespace: string): string =>

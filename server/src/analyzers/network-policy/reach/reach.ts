@@ -2,10 +2,6 @@ import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import type { Workload } from '../../../cluster/workload.ts'
-import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import { atEntry } from '../../../yaml/path.ts'
-import { displayText } from '../../../yaml/placeholder.ts'
 import type { EndpointDraft, ReachDraft, ReachScope } from '../../reach.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
@@ -14,39 +10,48 @@ import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { SIDES } from '../evaluate/selection.ts'
 import { findPodDistinctions } from './distinctions.ts'
-import { formatUniqueWorkloadTitles, listReachEndpoints, OTHER_POD, type ReachEndpoints } from './endpoints.ts'
+import { OTHER_POD } from './endpoints.ts'
+import { listReachMembers, type ReachMember } from './members.ts'
 import { evaluateClassPairs, type Pairs } from './pairs.ts'
 import { classifyPods, groupPodClasses, type PodClass } from './pod-classes.ts'
 import { createSideTable } from './sides.ts'
 import { createUnseenPeerPods } from './unseen-peers.ts'
 import { createVerdictTable } from './verdicts.ts'
 
+interface ScopedMembers {
+  members: readonly ReachMember[]
+  inScope: number
+}
+
 /** The traffic that policies allow between the workloads of a cluster, and between them and everything else. */
 export function* computeNetworkReach(
   cluster: ManifestCluster,
+  policyNamespaces: readonly string[],
   evaluator: Evaluator,
   scope: ReachScope,
 ): Task<ReachDraft> {
   const { index } = evaluator
-  const workloadEnds = listReachEndpoints(cluster, scope)
+  const policies = [...policyNamespaces.toSorted().flatMap(index.inNamespace), ...index.ofOtherKinds]
+  const { members, workloadPods, selectorPods } = yield* listReachMembers(cluster, policies, scope)
+  const wanted = members.filter(({ isInScope }) => isInScope).length
   const dns = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
-  const peers = yield* createUnseenPeerPods([...workloadEnds.pods, ...dns, OTHER_POD], index)
+  const peers = yield* createUnseenPeerPods([...workloadPods, ...dns, OTHER_POD], selectorPods, index)
   const strangers = [...peers, ...dns, OTHER_POD]
-  const pods = [...workloadEnds.pods, ...strangers]
+  const pods = [...members.map(({ pod }) => pod), ...strangers]
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
-  const fitting = Math.min(workloadEnds.inScope, Math.ceil(INPUT_LIMITS.reachPairs / podClasses.length))
+  const fitting = Math.min(wanted, Math.ceil(INPUT_LIMITS.reachPairs / podClasses.length))
   const [distinct, ownCount] = [[...new Set(podClasses)], new Set(podClasses.slice(0, fitting)).size]
   const verdicts = createVerdictTable(ownCount * distinct.length > DISPLAY_LIMITS.pairsWithDenials)
   const sides = createSideTable()
   const pairs = yield* evaluateClassPairs(distinct, ownCount, { evaluator, sides, verdicts })
   const inScope = yield* countInScope(podClasses.slice(0, fitting), distinct, pairs, scope)
-  const ends = { ...workloadEnds, inScope }
+  const ends = { members, inScope }
   const rest = podClasses.at(-1)
   const classesInScope = new Set(podClasses.slice(0, inScope))
   const isShown = yield* flatMapTask(podClasses.entries(), ([i, pods]) => [
-    i < workloadEnds.pods.length || pods === rest || isUnlikeOthers(pods, rest, classesInScope, pairs),
+    i < members.length || pods === rest || isUnlikeOthers(pods, rest, classesInScope, pairs),
   ])
-  const unseen = strangers.filter((_, i) => isShown[workloadEnds.pods.length + i])
+  const unseen = strangers.filter((_, i) => isShown[members.length + i])
   const classes = podClasses.filter((_, i) => isShown[i])
   const between = yield* matrixOf(classes, inScope, pairs)
   const described = describe(ends, unseen, classes, between, pairs)
@@ -60,10 +65,10 @@ export function* computeNetworkReach(
     rules: sides.rules,
     assumes: [
       // An ipBlock matches no pod whose address is unknown.
-      ...(sides.hasBlocks() && ends.pods.some(({ podIPs }) => podIPs.length === 0) ? ['ipBlock-pod-ip' as const] : []),
-      ...(sides.policies.length > 0 && ends.pods.some(isInAmbientMesh) ? ['no-mesh' as const] : []),
+      ...(sides.hasBlocks() && members.some(({ pod }) => pod.podIPs.length === 0) ? ['ipBlock-pod-ip' as const] : []),
+      ...(sides.policies.length > 0 && members.some(({ pod }) => isInAmbientMesh(pod)) ? ['no-mesh' as const] : []),
     ],
-    leftOut: workloadEnds.inScope - inScope,
+    leftOut: wanted - inScope,
   }
 }
 
@@ -111,56 +116,35 @@ function* matrixOf(classes: readonly PodClass[], inScope: number, { between }: P
 /** If an end is a single pod, the diagonal is the connection of the pod to itself. */
 const withLoopback = (
   matrix: number[][],
-  { pods, inScope }: ReachEndpoints,
+  { members, inScope }: ScopedMembers,
   classes: readonly PodClass[],
   { loopback }: Pairs,
 ): number[][] =>
   matrix.map((row, i) => {
-    const [podClass, pods_] = [classes[i], pods[i]]
-    if (i >= inScope || !podClass || pods_?.podName === undefined) return row
+    const podClass = classes[i]
+    if (i >= inScope || !podClass || members[i]?.pod.podName === undefined) return row
     return row.with(i, loopback(podClass))
   })
 
 function describe(
-  ends: ReachEndpoints,
+  { members, inScope }: ScopedMembers,
   unseen: readonly PodEndpoint[],
   classes: readonly PodClass[],
   matrix: number[][],
   pairs: Pairs,
 ): EndpointDraft[] {
-  const titles = formatUniqueWorkloadTitles(ends.workloads)
   const outsideOf = memoize((pods: PodClass) => outsideWith(pods, pairs))
-  const titledWorkloads = ends.workloads.map((workload, i) => ({ workload, title: titles[i] ?? '', pods: classes[i] }))
-  const seen = new Set(classes.slice(0, ends.workloads.length))
-  const groups = groupPodClasses(matrix, ends.inScope, classes, pods => (seen.has(pods) ? outsideOf(pods) : ''))
-  const workloads = titledWorkloads.flatMap(({ workload, title, pods }, i): EndpointDraft[] =>
-    pods
-      ? [
-          {
-            ...workloadEnd(workload, title),
-            group: groups[i] ?? 0,
-            ...isolation(pods, pairs),
-            outside: outsideOf(pods),
-          },
-        ]
-      : [],
-  )
+  const seen = new Set(classes.slice(0, members.length))
+  const groups = groupPodClasses(matrix, inScope, classes, pods => (seen.has(pods) ? outsideOf(pods) : ''))
+  const workloads = members.flatMap(({ end }, i): EndpointDraft[] => {
+    const pods = classes[i]
+    return pods ? [{ ...end, group: groups[i] ?? 0, ...isolation(pods, pairs), outside: outsideOf(pods) }] : []
+  })
   return [
     ...workloads,
     ...unseen.map(({ title }, i) => ({ type: 'others' as const, title, group: groups.at(i - unseen.length) ?? 0 })),
   ]
 }
-
-const workloadEnd = ({ object, kind, namespace, name, hostNetwork, metadata }: Workload, title: string) => ({
-  type: 'workload' as const,
-  title,
-  kind,
-  namespace: namespace === FILES_NAMESPACE ? '' : displayText(namespace),
-  name: displayText(name),
-  hostNetwork,
-  object,
-  at: atEntry(metadata.path),
-})
 
 const isolation = (pods: PodClass, { isIsolated }: Pairs) => ({
   isolated: SIDES.filter(side => isIsolated(side, pods)),

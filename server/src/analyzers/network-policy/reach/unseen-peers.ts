@@ -1,41 +1,77 @@
 import type { Task } from '../../../base/task.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import type { LabelSelector } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import { holdsAsWritten } from '../../truth.ts'
 import { namespaceSelectorInWords, podSelectorInWords } from '../editor/selector-words.ts'
 import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
-import type { PolicyIndex } from '../evaluate/policies.ts'
-import type { Peer } from '../model.ts'
+import { CLUSTER_WIDE, type IndexedPolicy, type PolicyIndex } from '../evaluate/policies.ts'
+import { createEmptySelector, createPeer, type Peer } from '../model.ts'
 import { allPolicyRules } from '../parts.ts'
 import { minimalLabelsForSelector } from '../selected-pods.ts'
 
 /**
- * A pod for each peer that rules name and that none of the known pods matches: those of other repositories, and those
- * that operators create.
+ * Creates a pod for each peer of a rule that no known pod matches, such as pods of other repositories. The subject of a
+ * cluster-wide policy counts as a peer, because it need not name a namespace. `selected` are listed already.
  */
-export function* createUnseenPeerPods(known: readonly PodEndpoint[], index: PolicyIndex): Task<PodEndpoint[]> {
-  const podsByKey = new Map<string, PodEndpoint>()
-  const namespaces = new Set(known.map(pod => pod.namespace))
-  for (const { policy, namespace, api } of new Set([...namespaces].flatMap(index.around))) {
-    const context = { namespace, api }
-    for (const peer of allPolicyRules(policy).flatMap(rule => rule.peers)) {
+export function* createUnseenPeerPods(
+  known: readonly PodEndpoint[],
+  selected: readonly SelectorPod[],
+  index: PolicyIndex,
+): Task<PodEndpoint[]> {
+  const keys = new Set(selected.map(({ key }) => key))
+  const pods: PodEndpoint[] = []
+  const namespaces = new Set([...known, ...selected].map(pod => pod.namespace))
+  for (const indexed of new Set([...namespaces].flatMap(index.around))) {
+    const { policy, namespace, api } = indexed
+    const subjects = namespace === CLUSTER_WIDE ? [subjectAsPeer(indexed)] : []
+    for (const peer of [...allPolicyRules(policy).flatMap(rule => rule.peers), ...subjects]) {
       yield
-      const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, context))
+      const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, { namespace, api }))
       const pod = createPodForPeer(peer, namespace)
       // The conditions of a selector can contradict each other.
-      if (pod && !podsByKey.has(pod.key) && matches(pod) && !known.some(matches)) podsByKey.set(pod.key, pod)
+      if (!pod || keys.has(pod.key) || !matches(pod) || known.some(matches)) continue
+      keys.add(pod.key)
+      pods.push(pod)
     }
   }
-  return [...podsByKey.values()]
+  return pods
+}
+
+/** A pod with only the labels that a selector requires. Equivalent selectors have the same `key`. */
+export type SelectorPod = PodEndpoint & { key: string }
+
+/** Returns a peer that matches the pods that the policy applies to. */
+export function subjectAsPeer({ policy: { podSelector, extension }, namespace }: IndexedPolicy): Peer {
+  const namespaceSelector =
+    namespace === CLUSTER_WIDE ? (extension?.namespaceSelector ?? createEmptySelector([])) : undefined
+  return createPeer({ index: 0, path: [], podSelector, namespaceSelector })
+}
+
+/** Splits a peer into one for each value of an In operator, because each value can select different pods. */
+export const splitPeerByValue = (peer: Peer): Peer[] => [
+  ...variantsOf(peer.podSelector).map(podSelector => ({ ...peer, podSelector })),
+  ...variantsOf(peer.namespaceSelector).map(namespaceSelector => ({ ...peer, namespaceSelector })),
+]
+
+function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
+  if (!selector) return []
+  const { matchExpressions: requirements } = selector
+  const variants = requirements.flatMap((requirement, i) =>
+    requirement.operator === 'In' && requirement.values.length > 1
+      ? requirement.values.map(value => requirements.with(i, { ...requirement, values: [value] }))
+      : [],
+  )
+  return variants.length > 0 ? variants.map(matchExpressions => ({ ...selector, matchExpressions })) : [selector]
 }
 
 /** "pods with app=web in shop", "every pod in namespaces with team=ops". undefined for addresses, and for unknown labels. A namespace can be implied or named; `key` is the same for both. */
 export function createPodForPeer(
   { podSelector, namespaceSelector, ipBlock, incomplete }: Peer,
   policyNamespace: string,
-): (PodEndpoint & { key: string }) | undefined {
+): SelectorPod | undefined {
   if (incomplete || ipBlock || (!podSelector && !namespaceSelector)) return undefined
   const namespaceLabels = namespaceSelector
     ? minimalLabelsForSelector(namespaceSelector)

@@ -51,7 +51,8 @@ export function buildOverview(reach: Reach): Overview {
   const isListed = (connection: PeerConnection) => isAllowedConnection(connection) && !implied.has(connection)
   const listed = graph.connections.filter(isListed)
   const crossing = listed.filter(connection => isBetweenWorkloads(connection) && !isInsideNamespace(connection))
-  const outside = listed.filter(connection => !isBetweenWorkloads(connection))
+  const incoming = listed.filter(({ from }) => from.type !== 'workloads')
+  const outgoing = listed.filter(({ to }) => to.type !== 'workloads')
   const attentionRows = [
     ...listOneSidedRows(graph, namePeers),
     ...listUndecidedRows(graph, namePeers),
@@ -62,7 +63,8 @@ export function buildOverview(reach: Reach): Overview {
     { title: 'Look at these', rows: attentionRows },
     { title: 'Between namespaces', rows: listAllowedRows(crossing, namePeers) },
     { title: 'Inside a namespace', rows: listInsideRows(graph, isListed, namePeers) },
-    { title: 'Outside: other pods and addresses', rows: listOutsideRows(outside, namePeers) },
+    { title: 'Incoming from other pods and addresses', rows: listOutsideRows(incoming, namePeers) },
+    { title: 'Outgoing to other pods and addresses', rows: listOutsideRows(outgoing, namePeers) },
   ]
   return { sections: sections.filter(({ rows }) => rows.length > 0), denied: describeDenied(reach, graph) }
 }

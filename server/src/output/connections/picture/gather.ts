@@ -44,23 +44,24 @@ interface CrowdOf {
   least: number
 }
 
+/** Titles for all ends except those whose own policies deny the connection. */
+const PARTIAL_TITLES = {
+  egress: { anyone: 'any source that can send it', pods: 'any pod that can send it' },
+  ingress: { anyone: 'any destination that accepts it', pods: 'any pod that accepts it' },
+} as const
+
 function crowdsOf(others: readonly ConnectedNode[], { everybody, side, partly }: Naming): CrowdOf[] {
   const pods = others.filter(({ actor }) => actor !== undefined)
   const open = (members: readonly ConnectedNode[]) =>
     members.filter(
       ({ actor, verdict }) => (actor?.workload && !isNodeIsolated(actor, side)) || verdict[side].why !== 'policies',
     )
-  const crowd = (
-    type: NodeContent['type'],
-    title: string,
-    members: readonly ConnectedNode[],
-    least: number,
-  ): CrowdOf => {
+  const crowd = (type: 'anyone' | 'pods', title: string, members: readonly ConnectedNode[], least: number): CrowdOf => {
     const isSome = partly || open(members).length < members.length
     return {
       members: open(members),
       least,
-      crowd: { type, title: isSome ? `${title} not isolated for ${side}` : title, ends: [] },
+      crowd: { type, title: isSome ? PARTIAL_TITLES[side][type] : title, ends: [] },
     }
   }
   const namespaces = groupBy(pods, ({ actor }) => actor?.workload?.namespace || undefined)

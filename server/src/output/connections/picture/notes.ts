@@ -1,4 +1,4 @@
-import { formatDependsOnLines, formatDeploymentLines } from '../../../api/answer-notes.ts'
+import { formatDependsOnLines, formatDeploymentLines, LIST_IS_FOR } from '../../../api/answer-notes.ts'
 import type { Reach, ReachSide } from '../../../api/reach.ts'
 import { listVerdictDependencies } from '../words.ts'
 
@@ -22,6 +22,17 @@ export function reachNotes(reach: Reach, missing: Missing): string[] {
     ...factsAbout(reach),
     ...formatDeploymentLines(reach),
   ]
+}
+
+/** Separates the notes about deployments, which a page folds. The advice to download stays visible, because it is a button. */
+export function splitPageNotes(reach: Reach, notes: readonly string[]): { notes: string[]; deploymentNotes: string[] } {
+  const { needsDownload: _, ...about } = reach
+  const folded = formatDeploymentLines(about)
+  const namesDeployments = reach.notes.some(note => note.startsWith(LIST_IS_FOR))
+  return {
+    notes: notes.filter(note => !folded.includes(note)),
+    deploymentNotes: namesDeployments ? formatDeploymentLines({ ...about, deployments: [] }) : folded,
+  }
 }
 
 const UNNAMED_DENIALS = 'Choose a workload to see which policies deny its connections.'

@@ -71,7 +71,7 @@ function openSheet(reach: Reach, most: number) {
       const key = crowd.type === 'workload' ? `${crowd.ends}` : `${side} ${crowd.title}`
       const known = numbers.get(key)
       if (known !== undefined || nodes.length >= most) return known
-      const marks = 'inScope' in crowd && crowd.inScope ? marksOf(reach, crowd) : []
+      const marks = 'inScope' in crowd && crowd.inScope ? listWorkloadMarks(reach, crowd) : []
       numbers.set(key, nodes.length)
       return nodes.push({ type: crowd.type, title: crowd.title, marks, end: crowd.ends[0] }) - 1
     },
@@ -79,7 +79,7 @@ function openSheet(reach: Reach, most: number) {
 }
 
 /** Facts about a workload in the scope that no line shows. */
-function marksOf(reach: Reach, actor: DiagramNode): string[] {
+export function listWorkloadMarks(reach: Reach, actor: DiagramNode): string[] {
   if (actor.workload?.hostNetwork) return ['hostNetwork: depends on the plugin']
   const [leaves, arrives] = [isNodeIsolated(actor, 'egress'), isNodeIsolated(actor, 'ingress')]
   const among = verdictWithinNode(reach, actor)

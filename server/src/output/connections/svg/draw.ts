@@ -1,6 +1,6 @@
-import type { PictureNode } from '../picture/picture.ts'
-import type { DiagramBox, Point } from './layout.ts'
-import { LINE } from './measure.ts'
+import type { NodeContent } from '../picture/actors.ts'
+import { type DiagramBox, PADDING } from './layout.ts'
+import { LINE, measureText } from './measure.ts'
 import { escapeXml, xmlElement } from './xml.ts'
 
 export const roundToTenth = (value: number): number => Math.round(value * 10) / 10
@@ -22,25 +22,30 @@ interface Drawn {
   href: string | undefined
 }
 
-/** Workloads have corners. Nodes for several ends are round and have a dashed border. */
-export function drawNode(type: PictureNode['type'] | 'focus', marks: readonly string[], drawn: Drawn): string {
-  const { box, words, description, href } = drawn
-  const name = type === 'workload' ? 'node' : type === 'focus' ? 'node focus' : 'node crowd'
-  const rect = rectangle('box', box, name === 'node crowd' ? 12 : 4)
-  const lines = linesIn(box, [...words, ...marks], i => (i < words.length ? 'name' : 'dim'))
-  return linked(href, xmlElement('g', { class: name }, tooltip(description) + rect + lines))
+/** Draws the workload of a band. Its text is at the top, where it is visible without scrolling. */
+export function drawWorkload(marks: readonly string[], { box, words, description, href }: Drawn): string {
+  const lines = [...words, ...marks]
+  const textBox = { ...box, height: measureText(lines, PADDING).height }
+  const text = linesIn(textBox, lines, i => (i < words.length ? 'name' : 'dim'))
+  return linked(href, xmlElement('g', { class: 'node focus' }, tooltip(description) + rectangle('box', box, 4) + text))
 }
 
-/** Lines with one arrowhead, and a patch that hides them under the label. */
-export function drawArrow(routes: readonly Point[][], look: string, { box, words, description, href }: Drawn): string {
-  const { x = 0, y = 0 } = routes[0]?.at(-1) ?? {}
-  const line = xmlElement('path', { class: 'line', d: routes.map(pathData).join('') })
-  const head = xmlElement('path', { class: 'head', d: `M${roundToTenth(x)},${roundToTenth(y)}l8,-4v8z` })
-  const label = rectangle('label', box, 0) + linesIn(box, words, () => 'ports')
-  return linked(
-    href,
-    xmlElement('g', { class: 'edge' }, tooltip(description) + xmlElement('g', { class: look }, line + head) + label),
-  )
+/** Draws a caller or a destination. Addresses and pods that are not in the files have a round, dashed border. */
+export function drawPeer(type: NodeContent['type'], { box, words, description, href }: Drawn): string {
+  const [name, radius] = type === 'workload' ? ['node', 4] : ['node crowd', 12]
+  const content = tooltip(description) + rectangle('box', box, radius) + linesIn(box, words, () => 'name')
+  return linked(href, xmlElement('g', { class: name }, content))
+}
+
+/** Draws an arrow from left to right through its box, with a label that hides the middle of the line. */
+export function drawArrow({ box, words, description, href }: Drawn): string {
+  const [start, end, y] = [box.x, box.x + box.width, box.y + box.height / 2].map(roundToTenth)
+  const line = xmlElement('path', { class: 'line', d: `M${start},${y}H${end}` })
+  const head = xmlElement('path', { class: 'head', d: `M${end},${y}l-8,-4v8z` })
+  const { width } = measureText(words, 2)
+  const label = rectangle('label', { ...box, x: box.x + (box.width - width) / 2, width }, 0)
+  const content = tooltip(description) + line + head + label + linesIn(box, words, () => 'ports')
+  return linked(href, xmlElement('g', { class: 'edge' }, content))
 }
 
 const rectangle = (name: string, { x, y, width, height }: DiagramBox, rx: number): string =>
@@ -52,20 +57,6 @@ const rectangle = (name: string, { x, y, width, height }: DiagramBox, rx: number
     height: roundToTenth(height),
     rx,
   })
-
-const CORNER = 6
-
-/** Horizontal and vertical parts with round corners, which tell a line that joins another from one that crosses it. */
-function pathData(route: readonly Point[]): string {
-  const near = ({ x, y }: Point, otherPoint: Point = { x, y }) =>
-    `${roundToTenth(x + CORNER * Math.sign(otherPoint.x - x))},${roundToTenth(y + CORNER * Math.sign(otherPoint.y - y))}`
-  const parts = route.map((point, i) => {
-    const [before, next] = [route[i - 1], route[i + 1]]
-    if (!before) return `M${near(point)}`
-    return next ? `L${near(point, before)}Q${near(point)} ${near(point, next)}` : `L${near(point)}`
-  })
-  return parts.join('')
-}
 
 function linesIn({ x, y, width, height }: DiagramBox, words: readonly string[], classOf: (line: number) => string) {
   const top = y + (height - words.length * LINE) / 2

@@ -1,79 +1,86 @@
 /**
- * Where the boxes, lines and labels of a picture are, in pixels. The boxes form one column, and the lines run in lanes
- * to its right, so more workloads make the picture longer. Layers of boxes would make it too wide for an editor.
+ * Places the boxes of a diagram, in pixels. Each band has callers on the left, a workload in the middle and destinations on
+ * the right. The workload's box is as tall as the band, so all arrows are horizontal and none cross.
  */
-import { groupBy } from '../../../base/group-by.ts'
 import { measureText, type Size } from './measure.ts'
 
-export interface Point {
-  x: number
-  y: number
+/** `x` and `y` are its top left corner. */
+export type DiagramBox = Size & { x: number; y: number }
+
+/** The lines of text in a peer's box and on its arrow. */
+export interface RowText {
+  name: readonly string[]
+  ports: readonly string[]
 }
 
-/** The point is its top left corner. */
-export type DiagramBox = Size & Point
-
-/** The lines that end at one box with the same label. Boxes are named by their numbers. */
-export interface Arrow {
-  sources: readonly number[]
-  target: number
-  label: readonly string[]
+interface BandText<Row> {
+  lines: readonly string[]
+  callers: readonly Row[]
+  destinations: readonly Row[]
 }
 
-/** The lists are in the order of the input. An arrow has a route for each source. */
-export interface DiagramLayout extends Size {
-  boxes: DiagramBox[]
-  arrows: { label: DiagramBox; lane: number; routes: Point[][] }[]
-}
+/** `arrow` is the space between the boxes of the peer and the workload. */
+export type PlacedRow<Row> = Row & { box: DiagramBox; arrow: DiagramBox }
 
-const GAP = 8
-const LANE = 10
-/** The room for an arrowhead. */
-const TIP = 12
+type Column = Pick<DiagramBox, 'x' | 'width'>
 
-export function layOutDiagram(texts: readonly (readonly string[])[], arrows: readonly Arrow[]): DiagramLayout {
-  const { width } = measureText(texts.flat(), GAP)
-  const labels = new Map<Arrow, DiagramBox>()
-  const exits: number[] = []
-  let bottom = 0
-  const boxes = texts.map((lines, i) => {
-    const y = bottom + GAP
-    bottom = y
-    for (const arrow of arrows.filter(({ target }) => target === i)) {
-      labels.set(arrow, { ...measureText(arrow.label, 4), x: width + TIP, y: bottom })
-      bottom += measureText(arrow.label, 4).height
-    }
-    const textBottom = y + measureText(lines, GAP).height
-    exits.push(bottom === y ? (y + textBottom) / 2 : bottom + 4)
-    bottom = Math.max(textBottom, bottom + (arrows.some(({ sources }) => sources.includes(i)) ? GAP : 0))
-    return { x: 0, y, width, height: bottom - y }
-  })
-  const firstLane = Math.max(width, ...Array.from(labels.values(), label => label.x + label.width)) + LANE
-  const lanes = assignLanes(arrows)
-  const placed = arrows.map(arrow => {
-    const label = labels.get(arrow) ?? NOWHERE
-    const lane = lanes.get(arrow) ?? 0
-    const [x, end] = [firstLane + LANE * lane, label.y + label.height / 2]
-    const routeFrom = (start = 0) => [start, start, end, end].map((y, i) => ({ x: i === 1 || i === 2 ? x : width, y }))
-    return { label, lane, routes: arrow.sources.map(source => routeFrom(exits[source])) }
-  })
-  return { width: firstLane + LANE * Math.max(0, ...lanes.values()), height: bottom, boxes, arrows: placed }
-}
+export const PADDING = 8
+const ROW_GAP = 6
+const BAND_GAP = 24
+/** The part of an arrow that is visible on each side of its label. */
+const ARROW_END = 17
 
-export const NOWHERE: DiagramBox = { x: 0, y: 0, width: 0, height: 0 }
-
-/**
- * Arrows share a line only if they have the same sources, so every way along it is an allowed connection. Short lines
- * get the inner lanes, where they cross fewer others.
- */
-function assignLanes(arrows: readonly Arrow[]): Map<Arrow, number> {
-  const lines = Array.from(groupBy(arrows, ({ sources }) => `${sources}`).values(), members => {
-    const rows = members.flatMap(({ sources, target }) => [...sources, target])
-    return { members, top: Math.min(...rows), bottom: Math.max(...rows), lane: -1 }
-  }).sort((a, b) => a.bottom - a.top - (b.bottom - b.top))
-  for (const line of lines) {
-    const taken = lines.filter(({ top, bottom }) => top <= line.bottom && line.top <= bottom).map(({ lane }) => lane)
-    while (taken.includes(line.lane)) line.lane++
+export function layOutBands<Row extends RowText, Band>(
+  bands: readonly (Band & BandText<Row>)[],
+): Size & { bands: { band: Band; box: DiagramBox; rows: PlacedRow<Row>[] }[] } {
+  let width = 0
+  const addColumn = (lines: readonly string[], padding: number): Column => {
+    const x = width
+    if (lines.length > 0) width += measureText(lines, padding).width
+    return { x, width: width - x }
   }
-  return new Map(lines.flatMap(({ members, lane }) => members.map(arrow => [arrow, lane])))
+  const [callers, destinations] = [bands.flatMap(band => band.callers), bands.flatMap(band => band.destinations)]
+  const left = addColumn(
+    callers.flatMap(({ name }) => name),
+    PADDING,
+  )
+  const incoming = addColumn(
+    callers.flatMap(({ ports }) => ports),
+    ARROW_END,
+  )
+  const middle = addColumn(
+    bands.flatMap(({ lines }) => lines),
+    PADDING,
+  )
+  const outgoing = addColumn(
+    destinations.flatMap(({ ports }) => ports),
+    ARROW_END,
+  )
+  const right = addColumn(
+    destinations.flatMap(({ name }) => name),
+    PADDING,
+  )
+  let height = 0
+  const placed = bands.map((band, i) => {
+    const y = height + (i === 0 ? ROW_GAP : BAND_GAP)
+    const rows = [...stackRows(band.callers, left, incoming, y), ...stackRows(band.destinations, right, outgoing, y)]
+    height = Math.max(y + measureText(band.lines, PADDING).height, ...rows.map(({ box }) => box.y + box.height))
+    return { band, box: { ...middle, y, height: height - y }, rows }
+  })
+  return { width, height, bands: placed }
+}
+
+function stackRows<Row extends RowText>(
+  rows: readonly Row[],
+  boxes: Column,
+  arrows: Column,
+  top: number,
+): PlacedRow<Row>[] {
+  let next = top
+  return rows.map(row => {
+    const y = next
+    const height = Math.max(measureText(row.name, PADDING).height, measureText(row.ports, PADDING).height)
+    next += height + ROW_GAP
+    return { ...row, box: { ...boxes, y, height }, arrow: { ...arrows, y, height } }
+  })
 }

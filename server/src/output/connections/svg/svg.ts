@@ -1,9 +1,10 @@
 import type { Reach } from '../../../api/reach.ts'
-import { moveCommonMarksToNotes } from '../picture/common-marks.ts'
-import { buildReachPicture, type Picture, type PictureEdge, type PictureNode } from '../picture/picture.ts'
+import type { NodeContent } from '../picture/actors.ts'
+import { type Band, type BandPeer, buildBands } from '../picture/bands.ts'
+import { formatReachTitle } from '../picture/notes.ts'
 import { allowedPortsInWords, numbersOfAllowingRules, verdictReasonInWords } from '../words.ts'
-import { drawArrow, drawNode, drawTextLine, roundToTenth } from './draw.ts'
-import { type Arrow, layOutDiagram, NOWHERE } from './layout.ts'
+import { drawArrow, drawPeer, drawTextLine, drawWorkload, roundToTenth } from './draw.ts'
+import { layOutBands, type RowText } from './layout.ts'
 import { LINE, type Size, shortenLabel, wrapText } from './measure.ts'
 import { escapeXml, xmlElement } from './xml.ts'
 
@@ -25,15 +26,16 @@ const MIN_WIDTH = 320
 
 /** A picture of allowed connections with ports on the arrows, for light and dark themes. */
 export function renderReachSvg(reach: Reach, options: SvgOptions = {}): string {
-  const picture = aroundFocus(reach, moveCommonMarksToNotes(reach, buildReachPicture(reach)))
-  const drawing = drawPicture(reach, picture, options)
+  const picture = { ...buildBands(reach), title: formatReachTitle(reach) }
+  const bands = picture.bands.map(band => wordBand(reach, band))
+  const drawing = drawBands(reach, bands, options)
   const width = Math.max(drawing.width, MIN_WIDTH)
   const title = options.pageNotes ? [] : wrapText(picture.title, MIN_WIDTH - 2 * LINE)
   const top = MARGIN + title.length * LINE
   const notes = picture.notes.flatMap(note => (options.pageNotes?.includes(note) ? [] : wrapText(note, width)))
   const content = [
     xmlElement('title', { id: TITLE }, escapeXml(picture.title)),
-    xmlElement('desc', { id: DESCRIPTION }, escapeXml(describePicture(reach, picture))),
+    xmlElement('desc', { id: DESCRIPTION }, escapeXml(describeBands(bands))),
     xmlElement('style', { nonce: options.nonce }, STYLE),
     xmlElement('rect', { class: 'back', width: '100%', height: '100%' }),
     ...title.map((line, i) => drawTextLine(line, MARGIN, MARGIN + LINE * (i + 0.75), 'title')),
@@ -42,19 +44,6 @@ export function renderReachSvg(reach: Reach, options: SvgOptions = {}): string {
   ]
   const height = top + drawing.height + (notes.length > 0 ? LINE * (notes.length + 1) : 0) + MARGIN
   return `${xmlElement('svg', root(width + 2 * MARGIN, height, options), content.join('\n'))}\n`
-}
-
-/** The workload that the picture is about, if there is only one. */
-const isFocus = ({ scope, inScope }: Reach, { type, end }: PictureNode): boolean =>
-  scope !== '' && inScope === 1 && type === 'workload' && end === 0
-
-/** Its callers are above it, and the others below. */
-function aroundFocus(reach: Reach, picture: Picture): Picture {
-  const focus = picture.nodes.findIndex(node => isFocus(reach, node))
-  const callers = picture.edges.flatMap(({ from, to }) => (to === focus ? from : []))
-  const order = [...new Set([...callers, focus, ...picture.nodes.keys()])].filter(i => i >= 0)
-  const edges = picture.edges.map(edge => ({ ...edge, from: order.indexOf(edge.from), to: order.indexOf(edge.to) }))
-  return { ...picture, nodes: order.flatMap(i => picture.nodes[i] ?? []), edges }
 }
 
 const TITLE = 'whichrule-reach-title'
@@ -71,63 +60,67 @@ const root = (width: number, height: number, { ruleLink, endLink }: SvgOptions) 
   'aria-labelledby': `${TITLE} ${DESCRIPTION}`,
 })
 
-const sentence = (reach: Reach, { nodes }: Picture, { from, to, verdict }: PictureEdge): string =>
-  `${nodes[from]?.title} to ${nodes[to]?.title}: ${allowedPortsInWords(verdict)}, ${verdictReasonInWords(reach, verdict)}`
+type Row = BandPeer & RowText & { sentence: string }
 
-function drawPicture(reach: Reach, picture: Picture, { ruleLink, endLink }: SvgOptions): Size & { parts: string[] } {
-  const wrap = (text: string) => wrapText(shortenLabel(text), BOX_TEXT)
-  const nodes = picture.nodes.map(node => ({ node, words: wrap(node.title), marks: node.marks.flatMap(wrap) }))
-  const arrows = arrowsOf(reach, picture)
-  const texts = nodes.map(({ words, marks }) => [...words, ...marks])
-  const layout = layOutDiagram(texts, arrows)
-  const lines = arrows.map(({ label: words, edges }, i) => {
-    const { routes = [], lane = 0, label: box = NOWHERE } = layout.arrows[i] ?? {}
-    const [firstEdgeRules = [], ...others] = edges.map(({ verdict }) => numbersOfAllowingRules(reach, verdict))
-    const rule =
-      firstEdgeRules.find(ruleNumber => others.every(rules => rules.includes(ruleNumber))) ?? firstEdgeRules[0]
-    const description = edges.map(edge => sentence(reach, picture, edge)).join('\n')
-    const href = rule === undefined ? undefined : ruleLink?.(rule)
-    // A line from most boxes says little about each, so it stays in the background.
-    const look = edges.length > Math.max(2, nodes.length / 2) ? 'common' : `lane${lane % 5}`
-    return { lane, xml: drawArrow(routes, look, { box, words, description, href }) }
-  })
-  // Lines leave a box together, and the one that turns first is on top.
-  const outerFirst = lines.sort((a, b) => b.lane - a.lane).map(({ xml }) => xml)
-  const boxes = nodes.map(({ node, words, marks }, i) =>
-    drawNode(isFocus(reach, node) ? 'focus' : node.type, marks, {
-      box: layout.boxes[i] ?? NOWHERE,
-      words,
-      description: [node.title, ...node.marks].join('; '),
-      href: node.end === undefined ? undefined : endLink?.(node.end),
-    }),
-  )
-  return { width: layout.width, height: layout.height, parts: [...outerFirst, ...boxes] }
+/** A band with its lines of text. */
+interface WordedBand extends Band {
+  name: string[]
+  lines: string[]
+  callers: Row[]
+  destinations: Row[]
 }
 
-/** Connections are one arrow if the same ingress rules allow the same ports of one node. */
-function arrowsOf(reach: Reach, picture: Picture): (Arrow & { edges: PictureEdge[] })[] {
-  const arrows = new Map<string, Arrow & { edges: PictureEdge[] }>()
-  for (const edge of picture.edges) {
-    const ports = allowedPortsInWords(edge.verdict)
-    const rules = numbersOfAllowingRules(reach, edge.verdict).filter(
-      ruleNumber => reach.rules[ruleNumber]?.direction === 'ingress',
-    )
-    const key = `${edge.to} ${ports} ${rules}`
-    const edges = [...(arrows.get(key)?.edges ?? []), edge]
-    const label = shortenLabel(ports).split(', ')
-    arrows.set(key, { edges, sources: edges.map(({ from }) => from), target: edge.to, label })
+const wrap = (text: string): string[] => wrapText(shortenLabel(text), BOX_TEXT)
+
+function wordBand(reach: Reach, band: Band): WordedBand {
+  const toRow = ({ peer, verdict }: BandPeer, from: NodeContent, to: NodeContent): Row => {
+    const ports = allowedPortsInWords(verdict)
+    const sentence = `${from.title} to ${to.title}: ${ports}, ${verdictReasonInWords(reach, verdict)}`
+    return { peer, verdict, sentence, name: wrap(peer.title), ports: shortenLabel(ports).split(', ') }
   }
-  return [...arrows.values()]
+  const name = wrap(band.workload.title)
+  return {
+    ...band,
+    name,
+    lines: [...name, ...band.marks.flatMap(wrap)],
+    callers: band.callers.map(row => toRow(row, row.peer, band.workload)),
+    destinations: band.destinations.map(row => toRow(row, band.workload, row.peer)),
+  }
 }
 
-/** A description for screen readers. */
-function describePicture(reach: Reach, picture: Picture): string {
-  const marked = picture.nodes.flatMap(({ title, marks }) =>
-    marks.length > 0 ? [`${title}: ${marks.join(', ')}`] : [],
+function drawBands(
+  reach: Reach,
+  bands: readonly WordedBand[],
+  { ruleLink, endLink }: SvgOptions,
+): Size & { parts: string[] } {
+  const layout = layOutBands<Row, WordedBand>(bands)
+  const linkOf = ({ ends: [end] }: NodeContent) => (end === undefined ? undefined : endLink?.(end))
+  const parts = layout.bands.flatMap(({ band: { workload, marks, name, lines }, box, rows }) => [
+    drawWorkload(lines.slice(name.length), {
+      box,
+      words: name,
+      description: [workload.title, ...marks].join('; '),
+      href: linkOf(workload),
+    }),
+    ...rows.flatMap(row => {
+      const [rule] = numbersOfAllowingRules(reach, row.verdict)
+      const href = rule === undefined ? undefined : ruleLink?.(rule)
+      return [
+        drawPeer(row.peer.type, { box: row.box, words: row.name, description: row.peer.title, href: linkOf(row.peer) }),
+        drawArrow({ box: row.arrow, words: row.ports, description: row.sentence, href }),
+      ]
+    }),
+  ])
+  return { width: layout.width, height: layout.height, parts }
+}
+
+/** Describes the diagram for screen readers. A connection that is in two bands is described once. */
+function describeBands(bands: readonly WordedBand[]): string {
+  const connections = bands.flatMap(band => [...band.callers, ...band.destinations]).map(({ sentence }) => sentence)
+  const marked = bands.flatMap(({ workload, marks }) =>
+    marks.length > 0 ? `${workload.title}: ${marks.join(', ')}` : [],
   )
-  return [...picture.edges.map(edge => sentence(reach, picture, edge)), ...marked]
-    .map(statement => `${statement}.`)
-    .join(' ')
+  return [...new Set(connections), ...marked].map(statement => `${statement}.`).join(' ')
 }
 
 /** Custom properties, so that the surrounding page can set the colors of its theme. */
@@ -140,12 +133,9 @@ const STYLE = `
 .whichrule-reach .title { font-weight: 600; }
 .whichrule-reach .box { fill: var(--wr-node); stroke: var(--wr-edge); }
 .whichrule-reach .crowd .box { stroke-dasharray: 4 3; }
-.whichrule-reach .focus .box { stroke: var(--wr-mark); stroke-width: 3; fill: var(--wr-mark); fill-opacity: 0.15; }
-.whichrule-reach .common { color: var(--wr-line); stroke-width: 1; }
-.whichrule-reach .lane0 { color: #2f81f7; } .whichrule-reach .lane1 { color: #c96a12; } .whichrule-reach .lane2 { color: #1f9688; } .whichrule-reach .lane3 { color: #b55bd6; } .whichrule-reach .lane4 { color: #948a00; }
-.whichrule-reach .edge { stroke-width: 1.8; }
-.whichrule-reach .line { fill: none; stroke: currentColor; }
-.whichrule-reach .head { fill: currentColor; }
+.whichrule-reach .focus .box { stroke: var(--wr-mark); stroke-width: 2; fill: var(--wr-mark); fill-opacity: 0.15; }
+.whichrule-reach .line { stroke: var(--wr-line); stroke-width: 1.5; }
+.whichrule-reach .head { fill: var(--wr-line); }
 .whichrule-reach .label { fill: var(--wr-back); }
 .whichrule-reach a:focus .line, .whichrule-reach .edge:hover .line { stroke: var(--wr-text); stroke-width: 3.5; }
 .whichrule-reach a:focus .box, .whichrule-reach a:hover .box { stroke: var(--wr-mark); stroke-width: 2; }
