@@ -29,7 +29,7 @@ export function renderReachPage(result: ReachResult, focus: Focus, nonce: string
   const picture =
     result.lists.length > 0
       ? `<div class="picture" tabindex="0">${result.svg}</div>`
-      : '<p>No workloads or network policies in these files.</p>'
+      : '<p>No workloads in these files.</p>'
   return renderPageHtml({ title, nonce, body: [top(''), picture, ...result.lists.map(listHtml), notes].join('\n') })
 }
 
@@ -69,6 +69,7 @@ body .whichrule-reach { --wr-back: var(--vscode-editor-background); --wr-text: v
 .focus, .about { margin: 0.8em 0; }
 .focus ul { columns: 12em; list-style: none; margin: 0.4em 0; padding: 0 1em; line-height: 1.6; }
 @media (max-width: 500px) {
+  .picture svg { max-width: none; }
   .reach tr { display: grid; grid-template-columns: 6em 1fr; }
   .reach tr > :not(:last-child) { border: 0; }
   .reach td:last-child { grid-column: 1 / -1; padding-top: 0; }

@@ -69,7 +69,7 @@ test('a page with a picture loads nothing, and has no style or script but its ow
 test('a page without workloads says so', () => {
   assert.match(
     renderReachPage({ ...RESULT, lists: [] }, FOCUS, 'once'),
-    /No workloads or network policies in these files/,
+    /No workloads in these files/,
   )
 })
 

@@ -48,7 +48,7 @@ ${GATES_HELP}
 Formats: text lists what is allowed, and for one workload also the rules; markdown is a table (lists for
 one workload, or if the table would be too wide); mermaid and svg are diagrams; json contains everything.
 
-Exit status: 0 success, 1 no workloads or policies, 2 the command failed, or a file could not be read.
+Exit status: 0 success, 1 no pods to list, 2 the command failed, or a file could not be read.
 
 Examples:
   whichrule reach --workload shop/web manifests
