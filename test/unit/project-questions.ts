@@ -126,11 +126,13 @@ function assertReach({ reachedBy, reaches }: Question, found: Reach): void {
   }
   const own = found.ends[0]
   const workloads = found.ends.flatMap((end, i) =>
-    end.type === 'workload' && i > 0 && portsWith(i) !== 'no port' ? [[end.title, portsWith(i)]] : [],
+    end.type === 'workload' && !end.podLabels && i > 0 && portsWith(i) !== 'no port' ? [[end.title, portsWith(i)]] : [],
   )
   assert.deepEqual(Object.fromEntries(workloads), wanted.workloads)
   assert(own?.type === 'workload')
-  const unseen = found.ends.flatMap((end, i) => (end.type === 'others' ? portsWith(i).split(', ') : []))
+  const unseen = found.ends.flatMap((end, i) =>
+    end.type === 'others' || end.podLabels ? portsWith(i).split(', ') : [],
+  )
   const ports = new Set(unseen.filter(port => port !== 'no port'))
   const least = wanted.unseen.split(', ').filter(port => port !== 'no port')
   const most = (wanted.unseenAtMost ?? wanted.unseen).split(', ')

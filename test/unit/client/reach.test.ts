@@ -67,10 +67,7 @@ test('a page with a picture loads nothing, and has no style or script but its ow
 })
 
 test('a page without workloads says so', () => {
-  assert.match(
-    renderReachPage({ ...RESULT, lists: [] }, FOCUS, 'once'),
-    /No workloads in these files/,
-  )
+  assert.match(renderReachPage({ ...RESULT, lists: [] }, FOCUS, 'once'), /No workloads in these files/)
 })
 
 test('a workload without connections says so for each direction', () => {

@@ -8,7 +8,7 @@ import { holdsAsWritten } from '../../truth.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import { CLUSTER_WIDE, type IndexedPolicy, isTemplatedSelector } from '../evaluate/policies.ts'
-import { createPodForPeer, type SelectorPod, splitPeerByValue, subjectAsPeer } from './unseen-peers.ts'
+import { createPodForPeer, createSubjectPeer, type SelectorPod, splitPeerByValue } from './unseen-peers.ts'
 
 /** Pods that a policy applies to, but that no workload in the files creates. */
 export interface UnseenSubject {
@@ -32,7 +32,7 @@ export function* findUnseenSubjects(
   const subjects = new Map<string, UnseenSubject>()
   for (const indexed of policies.filter(hasKnownSubject)) {
     const { namespace, api } = indexed
-    for (const peer of splitPeerByValue(subjectAsPeer(indexed))) {
+    for (const peer of splitPeerByValue(createSubjectPeer(indexed))) {
       yield
       const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, { namespace, api }))
       const sample = createPodForPeer(peer, namespace)

@@ -19,9 +19,6 @@ interface BandText<Row> {
   destinations: readonly Row[]
 }
 
-/** `arrow` is the space between the boxes of the peer and the workload. */
-export type PlacedRow<Row> = Row & { box: DiagramBox; arrow: DiagramBox }
-
 type Column = Pick<DiagramBox, 'x' | 'width'>
 
 export const PADDING = 8
@@ -30,36 +27,18 @@ const BAND_GAP = 24
 /** The part of an arrow that is visible on each side of its label. */
 const ARROW_END = 17
 
-export function layOutBands<Row extends RowText, Band>(
-  bands: readonly (Band & BandText<Row>)[],
-): Size & { bands: { band: Band; box: DiagramBox; rows: PlacedRow<Row>[] }[] } {
-  let width = 0
-  const addColumn = (lines: readonly string[], padding: number): Column => {
-    const x = width
-    if (lines.length > 0) width += measureText(lines, padding).width
-    return { x, width: width - x }
+export function layOutBands<Row extends RowText, Band>(bands: readonly (Band & BandText<Row>)[]) {
+  const widthOf = (side: 'callers' | 'destinations', text: keyof RowText, padding: number): number => {
+    const lines = bands.flatMap(band => band[side]).flatMap(row => row[text])
+    return lines.length === 0 ? 0 : measureText(lines, padding).width
   }
-  const [callers, destinations] = [bands.flatMap(band => band.callers), bands.flatMap(band => band.destinations)]
-  const left = addColumn(
-    callers.flatMap(({ name }) => name),
-    PADDING,
-  )
-  const incoming = addColumn(
-    callers.flatMap(({ ports }) => ports),
-    ARROW_END,
-  )
-  const middle = addColumn(
-    bands.flatMap(({ lines }) => lines),
-    PADDING,
-  )
-  const outgoing = addColumn(
-    destinations.flatMap(({ ports }) => ports),
-    ARROW_END,
-  )
-  const right = addColumn(
-    destinations.flatMap(({ name }) => name),
-    PADDING,
-  )
+  const after = ({ x, width }: Column, nextWidth: number): Column => ({ x: x + width, width: nextWidth })
+  const middleLines = bands.flatMap(({ lines }) => lines)
+  const left = { x: 0, width: widthOf('callers', 'name', PADDING) }
+  const incoming = after(left, widthOf('callers', 'ports', ARROW_END))
+  const middle = after(incoming, measureText(middleLines, PADDING).width)
+  const outgoing = after(middle, widthOf('destinations', 'ports', ARROW_END))
+  const right = after(outgoing, widthOf('destinations', 'name', PADDING))
   let height = 0
   const placed = bands.map((band, i) => {
     const y = height + (i === 0 ? ROW_GAP : BAND_GAP)
@@ -67,15 +46,11 @@ export function layOutBands<Row extends RowText, Band>(
     height = Math.max(y + measureText(band.lines, PADDING).height, ...rows.map(({ box }) => box.y + box.height))
     return { band, box: { ...middle, y, height: height - y }, rows }
   })
-  return { width, height, bands: placed }
+  return { width: right.x + right.width, height, bands: placed }
 }
 
-function stackRows<Row extends RowText>(
-  rows: readonly Row[],
-  boxes: Column,
-  arrows: Column,
-  top: number,
-): PlacedRow<Row>[] {
+/** Gives each row the peer's box, and the space for its arrow. */
+function stackRows<Row extends RowText>(rows: readonly Row[], boxes: Column, arrows: Column, top: number) {
   let next = top
   return rows.map(row => {
     const y = next
