@@ -68,8 +68,8 @@ body .whichrule-reach { --wr-back: var(--vscode-editor-background); --wr-text: v
 .picture svg { max-width: 100%; height: auto; }
 .focus, .about { margin: 0.8em 0; }
 .focus ul { columns: 12em; list-style: none; margin: 0.4em 0; padding: 0 1em; line-height: 1.6; }
+@media (max-width: 400px) { .picture svg { max-width: none; } }
 @media (max-width: 500px) {
-  .picture svg { max-width: none; }
   .reach tr { display: grid; grid-template-columns: 6em 1fr; }
   .reach tr > :not(:last-child) { border: 0; }
   .reach td:last-child { grid-column: 1 / -1; padding-top: 0; }
