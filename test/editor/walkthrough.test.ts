@@ -71,6 +71,10 @@ async function seeChange(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.equal(await totals.textContent({ timeout: 2_000 }), '+2 permissions for shop/web'),
   )
+  await code.open('access.yaml')
+  await code.goTo(8, '    resources: [configmaps'.length + 1)
+  await code.type(', secrets')
+  await eventually(async () => assert.match((await totals.textContent({ timeout: 2_000 })) ?? '', /dangerous/))
 }
 
 async function askChart(code: VsCode): Promise<void> {

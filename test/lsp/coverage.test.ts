@@ -32,7 +32,7 @@ test('What is logged follows the text', async () => {
   const readOf = (result: CoverageResult | null) =>
     result?.groups.flatMap(({ rows }) => rows).find(({ title }) => title === 'Read a Secret')
   const before = await ask()
-  assert.match(before?.summary ?? '', /^Records \d+ of \d+ operations/)
+  assert.match(before?.summary ?? '', /^Records \d+ of \d+ sensitive operations/)
   assert.ok(before?.groups.every(({ rows }) => rows.every(({ title }) => title !== '')))
   assert.equal(readOf(before)?.logged, 'not logged')
   assert.equal(readOf(before)?.rule.place?.range.start.line, 3)

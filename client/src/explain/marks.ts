@@ -31,8 +31,12 @@ export const TONES = ['denied', 'match', 'near', 'other'] as const
 export type Tone = (typeof TONES)[number]
 
 /** If a request is not allowed, the direction or the check that allows it does not decide. */
-const decidingBranches = ({ word, trace }: Explanation): TraceStep[] =>
-  word === 'Not logged' || RESULT_OF_WORD[word] === 'match' ? trace : trace.filter(({ result }) => result !== 'match')
+function decidingBranches({ word, trace }: Explanation): TraceStep[] {
+  if (word === 'Not logged' || RESULT_OF_WORD[word] === 'match') return trace
+  const notAllowing = trace.filter(({ result }) => result !== 'match')
+  // The steps of "Depends" can show the case in which everything allows the request.
+  return word === 'Depends' && notAllowing.length === 0 ? trace : notAllowing
+}
 
 /** The steps with notes. Conditions have none, because the reason of their rule names the one that decides. */
 const notable = (trace: readonly TraceStep[]): TraceStep[] =>

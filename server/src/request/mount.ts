@@ -8,7 +8,8 @@ import { quoteShellWord, type Word } from './words.ts'
 
 /**
  * "mount NAMESPACE/POD volume NAME [apiserver VERSION] [kubelet VERSION] [selinux]": the volume of a pod in the
- * files. Driver, claim and everything else are looked up there. "mount DRIVER" has the same options, and needs no pod.
+ * files. Driver, claim and everything else are looked up there. "mount DRIVER [inline] [fsGroup]" has the same options,
+ * and needs no pod.
  */
 export function parseMountLine(line: string, words: readonly Word[]): { requests: [Mount] } | Rejected {
   const [, pod, keyword, volume, ...rest] = words
@@ -32,17 +33,45 @@ export function parseMountLine(line: string, words: readonly Word[]): { requests
 /** Unlike other names, that of a driver can have capital letters. */
 export const isDriverName = (text: string): boolean => isDns1123Subdomain(text.toLowerCase())
 
+/** The options that describe the sample pod of "mount DRIVER". */
+const SAMPLE_OPTIONS: readonly string[] = ['inline', 'fsGroup']
+
 function readDriverMount(driver: string, options: readonly Word[], end: number): { requests: [Mount] } | Rejected {
-  const asked = readCluster(options, end)
+  const asked = readCluster(
+    options.filter(({ text }) => !SAMPLE_OPTIONS.includes(text)),
+    end,
+  )
   if ('problem' in asked) return asked
-  return { requests: [{ ...createSampleMount(driver), ...asked }] }
+  const has = (option: string) => options.some(({ text }) => text === option)
+  return {
+    requests: [{ ...createSampleMount(driver, { isInline: has('inline'), hasFsGroup: has('fsGroup') }), ...asked }],
+  }
 }
 
+const VOLUME_WORDS = /\b(?:driver|volume|pvc|claim|mount|fsgroup|token|attach|kubelet|selinux)/i
+
+/**
+ * Reads a question in plain English about a driver, such as "is fsGroup applied to a PVC?", as the mount of a sample pod. The
+ * answer to a mount lists everything that the driver gets, so the words only have to choose the pod.
+ */
+export function readDriverQuestion(text: string, listDrivers: () => readonly string[]): Mount | undefined {
+  if (!text.trimEnd().endsWith('?') || !VOLUME_WORDS.test(text)) return undefined
+  const drivers = listDrivers()
+  const driver = drivers.length === 1 ? drivers[0] : drivers.find(name => text.includes(name))
+  if (driver === undefined) return undefined
+  return createSampleMount(driver, {
+    isInline: /\b(?:inline|ephemeral)/i.test(text),
+    hasFsGroup: /\bfsgroup/i.test(text),
+  })
+}
+
+const SAMPLE_FS_GROUP = 1000
+
 /** Creates the question about a driver for which no pod is known. The answer states what it assumes. */
-export const createSampleMount = (driver: string): Mount => ({
+export const createSampleMount = (driver: string, { isInline = false, hasFsGroup = false } = {}): Mount => ({
   isPodAssumed: true,
-  pod: { namespace: '<namespace>', name: '<pod name>' },
-  volume: { name: '<volume name>', driver },
+  pod: { namespace: '<namespace>', name: '<pod name>', ...(hasFsGroup && { fsGroup: SAMPLE_FS_GROUP }) },
+  volume: { name: '<volume name>', driver, ...(isInline && { type: 'ephemeral' }) },
 })
 
 const PARTS = ['apiserver', 'kubelet'] as const
@@ -85,6 +114,8 @@ export function formatMount({ isPodAssumed, pod, volume, cluster, node }: Mount)
   const words = isPodAssumed
     ? ['mount', volume.driver]
     : ['mount', `${pod.namespace}/${pod.name}`, 'volume', quoteShellWord(volume.name)]
+  if (isPodAssumed && volume.type === 'ephemeral') words.push('inline')
+  if (isPodAssumed && pod.fsGroup !== undefined) words.push('fsGroup')
   if (cluster?.apiserver !== undefined) words.push('apiserver', cluster.apiserver)
   if (cluster?.kubelet !== undefined) words.push('kubelet', cluster.kubelet)
   if (node?.selinux) words.push('selinux')

@@ -10,7 +10,7 @@ import { describeUnusableError, parseEscalationErrors, parseForbiddenErrors } fr
 import { isHttpLine, parseHttpLine } from './http-line.ts'
 import { parseKubectlLine } from './kubectl/kubectl-line.ts'
 import type { RequestFiles } from './kubectl/objects.ts'
-import { parseMountLine } from './mount.ts'
+import { parseMountLine, readDriverQuestion } from './mount.ts'
 import { ANY_NAMESPACE } from './normalize.ts'
 import { parseObjectError } from './object-error.ts'
 import { isPodError, readPodError } from './pod-errors.ts'
@@ -49,7 +49,9 @@ export function parseRequest(
   if (document) return document
   const current = namespace ?? files?.namespace ?? 'default'
   const parsed = parseLine(text, files, current, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
-  return ('problem' in parsed && laterLine(text, parsed.problem.offset)) || parsed
+  if (!('problem' in parsed)) return parsed
+  const mount = readDriverQuestion(text, () => [...new Set(files?.objectsOfKind('CSIDriver').map(({ name }) => name))])
+  return mount ? { requests: [mount] } : (laterLine(text, parsed.problem.offset) ?? parsed)
 }
 
 /** Whether it is an error that a client, a pod or kube-apiserver got, or a flow that a policy dropped. */

@@ -1,7 +1,7 @@
 /** Rewrites a request in plain English, such as "can alice get pods in shop?", to the words of a request line. */
 
 import { findNearestWord } from '../kubernetes/nearest.ts'
-import { suggestVerb } from '../kubernetes/well-known.ts'
+import { findWellKnownUser, suggestVerb } from '../kubernetes/well-known.ts'
 import { LINE_VERBS } from './verb-line.ts'
 import { splitShellWords, type Word } from './words.ts'
 
@@ -10,16 +10,19 @@ type Rewrite = readonly [pattern: string, replacement: string]
 
 /** Optional words at the start. Each row applies to the result of the previous one. */
 const OPENINGS: readonly Rewrite[] = [
-  ['can|could|may|does', ''],
+  ['can|could|may|does|will', ''],
+  ['the $1 pod|pods|user|service', '$1'],
   ['user|pod|serviceaccount $1', '$1'],
   ['$1 can', '$1'],
-  ['is $1 allowed to', '$1'],
+  ['is $1 allowed|able to', '$1'],
+  ['is', ''],
 ]
 
 /** The start of a sentence about a connection or a mount. The first matching row counts. */
 const STATEMENTS: readonly Rewrite[] = [
   ['traffic|connection|connect from $1 to $2', '$1 -> $2'],
   ['from $1 to $2', '$1 -> $2'],
+  ['$1 resolve|resolves|use|uses dns|names', '$1 -> kube-system/kube-dns UDP 53'],
   ['$1 connect|connects|talk|talks to $2', '$1 -> $2'],
   ['$1 to|reach|reaches|call|calls $2', '$1 -> $2'],
   ['$1 mount|mounts volume $2', 'mount $1 volume $2'],
@@ -28,6 +31,7 @@ const STATEMENTS: readonly Rewrite[] = [
 
 /** Longer forms of the clauses of an API request. */
 const CLAUSES: readonly Rewrite[] = [
+  ['pod logs|log', 'pods/log'],
   ['in all namespaces', '-A'],
   ['in the namespace $1', 'in $1'],
   ['in the $1 namespace', 'in $1'],
@@ -38,6 +42,18 @@ const CLAUSES: readonly Rewrite[] = [
 
 /** Words that start a clause, and so are not the name in "in namespace NAME" or "as user NAME". */
 const KEYWORDS: ReadonlySet<string> = new Set(['as', 'in', 'group', 'groups'])
+
+/** Everyday words for API verbs. */
+const VERB_SYNONYMS: ReadonlyMap<string, string> = new Map([
+  ...['read', 'view', 'see', 'access'].map(word => [word, 'get'] as const),
+  ...['change', 'modify', 'edit'].map(word => [word, 'update'] as const),
+  ['remove', 'delete'],
+])
+
+const ARTICLES: ReadonlySet<string> = new Set(['a', 'an', 'the'])
+
+/** The last word of a question such as "is reading a secret logged?". */
+const PARTICIPLES: ReadonlySet<string> = new Set(['logged', 'audited', 'recorded', 'allowed', 'permitted'])
 
 /** Common aliases of kubectl, which are not user names. */
 const KUBECTL_ALIASES: ReadonlySet<string> = new Set(['k', 'kc', 'oc'])
@@ -70,15 +86,39 @@ function rewriteStart(words: readonly Word[]): readonly Word[] | undefined {
   return STATEMENTS.map(row => rewritePrefix(statement, row)).find(Boolean) ?? moveUserToFlag(statement, isQuestion)
 }
 
-/** Turns "alice gets pods" into "get pods --as alice". Unless it is a question, a misspelled "kubectl" is not a user. */
-function moveUserToFlag([user, action, resource, ...rest]: readonly Word[], isQuestion: boolean): Word[] | undefined {
-  if (!user || !action || !resource) return undefined
-  const spellings = [action.text, action.text.replace(/s$/, ''), action.text.replace(/es$/, '')]
-  const verb = spellings.find(text => LINE_VERBS.has(text) || suggestVerb(text) !== undefined)
+/** Turns "alice gets a pod" into "get pod --as alice". Unless it is a question, a misspelled "kubectl" is not a user. */
+function moveUserToFlag(words: readonly Word[], isQuestion: boolean): Word[] | undefined {
+  const [user, ...predicate] = words
+  if (!user) return undefined
+  const withoutUser = isQuestion && user.text.endsWith('ing') ? readPredicate(words) : undefined
+  if (withoutUser) return withoutUser
   const isCommand = KUBECTL_ALIASES.has(user.text) || findNearestWord(user.text, ['kubectl']) !== undefined
-  if (verb === undefined || (isCommand && !isQuestion)) return undefined
-  const sender = user.text.toLowerCase() === 'i' ? [] : [{ ...user, text: '--as', quoted: false }, user]
-  return [{ ...action, text: verb }, resource, ...sender, ...rest]
+  const request = isCommand && !isQuestion ? undefined : readPredicate(predicate)
+  if (!request || user.text.toLowerCase() === 'i') return request
+  // People name Kubernetes components without their prefix: kube-proxy is the user system:kube-proxy.
+  const name = findWellKnownUser(`system:${user.text}`)?.name ?? user.text
+  const flag = [
+    { ...user, text: '--as', quoted: false },
+    { ...user, text: name },
+  ]
+  const clauseStart = request.findIndex(({ text }, i) => i > 1 && (KEYWORDS.has(text) || text.startsWith('-')))
+  return request.toSpliced(clauseStart < 0 ? request.length : clauseStart, 0, ...flag)
+}
+
+/** Turns "reading a secret logged" into "get secret". Returns undefined unless the words are a verb and its object. */
+function readPredicate([action, ...following]: readonly Word[]): Word[] | undefined {
+  const verb = action && readVerb(action.text)
+  const object = following.slice(ARTICLES.has(following[0]?.text ?? '') ? 1 : 0)
+  if (PARTICIPLES.has(object.at(-1)?.text ?? '')) object.pop()
+  return action && verb !== undefined && object.length > 0 ? [{ ...action, text: verb }, ...object] : undefined
+}
+
+/** Finds the verb of "gets", "watches", "deleting" or "read". A word such as "write" is kept, so that the error explains it. */
+function readVerb(word: string): string | undefined {
+  const stem = word.replace(/ing$/, '')
+  const spellings = [word, word.replace(/s$/, ''), word.replace(/es$/, ''), stem, `${stem}e`, stem.slice(0, -1)]
+  const verbs = spellings.slice(0, stem === word ? 3 : undefined).map(text => VERB_SYNONYMS.get(text) ?? text)
+  return verbs.find(verb => LINE_VERBS.has(verb) || suggestVerb(verb) !== undefined)
 }
 
 /** Replaces the first occurrence of a clause. */

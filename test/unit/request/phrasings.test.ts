@@ -16,6 +16,10 @@ apiVersion: v1
 kind: Pod
 metadata: {name: web, namespace: shop}
 spec: {containers: [{name: web, args: ["http://api:8080"]}]}
+---
+apiVersion: storage.k8s.io/v1
+kind: CSIDriver
+metadata: {name: disk.example.com}
 `
 const files = getRequestFiles(createSnapshot([fileOfText({ uri: 'a.yaml', text })], {}))
 
@@ -41,6 +45,16 @@ test.each([
   ['is alice allowed to patch pods in namespace shop', 'patch pods in shop · alice'],
   ['alice watches secrets in all namespaces', 'watch secrets in all namespaces · alice'],
   ['can shop/web list pods', 'list pods in default · system:serviceaccount:shop:web'],
+  ['is reading a secret in the shop namespace logged?', 'get secrets in shop as any user'],
+  ['is deleting pods allowed?', 'delete pods in default as any user'],
+  ['alice updates a configmap in kube-system', 'update configmaps in kube-system · alice'],
+  ['can jane read pod logs', 'get pods/log in default · jane'],
+  ['kube-proxy watches endpoints', 'watch endpoints in default · system:kube-proxy'],
+  ['can the db pod resolve DNS?', 'db → kube-system/kube-dns UDP 53'],
+  ['does the driver get a token?', 'mount disk.example.com'],
+  ['can a pod use this driver as an inline volume?', 'mount disk.example.com inline'],
+  ['is fsGroup applied to a PVC?', 'mount disk.example.com fsGroup'],
+  ['mount disk.example.com inline fsGroup kubelet 1.34', 'mount disk.example.com inline fsGroup kubelet 1.34'],
   ['can I get pods', 'get pods in default as any user'],
   ['get pods in shop as any user', 'get pods in shop as any user'],
   ['get pods in namespace as user', 'get pods in namespace · user'],

@@ -48,7 +48,7 @@ function outsideMessage({ except, cidr }: Extract<CidrError, { fault: 'except-ou
   if (except.first <= cidr.first && cidr.last <= except.last) {
     return `${REJECTS}: the exception ${inner} contains all of ${outer}. An exception must be a smaller range inside cidr.`
   }
-  return `${REJECTS}: the exception ${inner} is not inside ${outer}. Remove it, because this peer does not allow those addresses anyway.`
+  return `${REJECTS}: the exception ${inner} is not inside ${outer}. Correct it, or remove it, because this peer does not allow those addresses anyway.`
 }
 
 /** "10.0.0.5/32" */

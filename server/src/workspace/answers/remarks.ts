@@ -1,7 +1,7 @@
 /** The lines that say what would change a verdict: "With networkPolicy.enabled=true: denied", "With k8s/security too: denied". */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import { titleOfDeployment } from '../../api/answer-notes.ts'
+import { LIST_IS_FOR, titleOfDeployment } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -160,7 +160,7 @@ function describeNotShown<T>(
     ...leftOut.map(({ deployment }) => deployment),
   ]
   if (notShown.length === 0) return []
-  return [`This list is for ${formatNames(listed, snapshot)}. Not shown: ${formatNames(notShown, snapshot)}`]
+  return [`${LIST_IS_FOR} ${formatNames(listed, snapshot)}. Not shown: ${formatNames(notShown, snapshot)}`]
 }
 
 /** Says which of the evaluated deployments Flux or Argo CD does not deploy, in a repository that uses one of them. */

@@ -9,7 +9,7 @@ import { readDriverWithDefaults } from '../driver-of.ts'
 import type { MountFacts, Unresolved } from './facts.ts'
 import { mountFactsOfRequest } from './given.ts'
 
-/** The mount of a pod without any settings. Its volume is PVC-backed, unless the driver only supports inline volumes. */
+/** The mount of a pod without any settings. Its volume is PVC-backed, unless the request or the driver needs an inline volume. */
 export function assumeMountFacts(
   mount: Mount,
   drivers: ReadonlyMap<string, readonly KubernetesObject[]>,
@@ -19,7 +19,8 @@ export function assumeMountFacts(
   const object = drivers.get(driver)?.at(-1)
   if (!object) return missingDriver(driver, [...drivers.keys()])
   const facts = mountFactsOfRequest(mount, context.version, context.gates)
-  const inline = !readDriverWithDefaults(object, context).stored.volumeLifecycleModes.includes('Persistent')
+  const { volumeLifecycleModes } = readDriverWithDefaults(object, context).stored
+  const inline = mount.volume.type === 'ephemeral' || !volumeLifecycleModes.includes('Persistent')
   return { ...facts, volume: { ...facts.volume, inline, dynamic: !inline }, selinux: mount.node?.selinux }
 }
 
@@ -31,7 +32,8 @@ function missingDriver(driver: string, names: readonly string[]): Unresolved {
   return { problem: ({ source }) => `There is no ${missing} in ${source}. ${advice}`, missing }
 }
 
-export function withAssumedPodRemark(answer: ExplanationDraft, { volume }: MountFacts): ExplanationDraft {
-  const note = `No pod was given, so this is the answer for one with ${volume.inline ? 'an inline' : 'a PVC-backed'} volume and no fsGroup`
+export function withAssumedPodRemark(answer: ExplanationDraft, { volume, pod }: MountFacts): ExplanationDraft {
+  const fsGroup = pod.fsGroup === undefined ? 'no fsGroup' : `fsGroup ${pod.fsGroup}`
+  const note = `No pod was given, so this is the answer for one with ${volume.inline ? 'an inline' : 'a PVC-backed'} volume and ${fsGroup}`
   return { ...answer, reason: () => withRemarks(answer.reason(), note) }
 }

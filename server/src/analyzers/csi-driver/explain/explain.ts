@@ -25,7 +25,7 @@ export function createMountExplainer(
   const isEmpty = objects.length === 0 && context.cluster.workloads.length === 0
   return function* (request) {
     if (!isMountRequest(request)) return []
-    if (isVolumeFullySpecified(request))
+    if (isVolumeFullySpecified(request) && !request.isPodAssumed)
       return yield* explanationsOf(mountFactsOfRequest(request, context.version, context.gates), drivers)
     if (isEmpty) return []
     const resolved = request.isPodAssumed ? assumeMountFacts(request, drivers, context) : resolveMount(request, context)

@@ -31,22 +31,6 @@ const APP = `podSelector:
 /** Complete policies to start from; snippets/network-policy.json has the same ones. */
 export const TEMPLATES: readonly Template[] = [
   {
-    label: 'NetworkPolicy, deny ingress by default',
-    documentation: 'Blocks all traffic to pods in the namespace, unless another policy allows it.',
-    snippet: policy('default-deny-ingress', 'podSelector: {}\npolicyTypes: [Ingress]'),
-  },
-  {
-    label: 'NetworkPolicy, deny egress by default',
-    documentation: 'Blocks all traffic from pods in the namespace except DNS, unless another policy allows it.',
-    snippet: policy('default-deny-egress', `podSelector: {}\npolicyTypes: [Egress]\negress:\n${setIn(DNS)}`),
-  },
-  {
-    label: 'NetworkPolicy, deny all traffic by default',
-    documentation:
-      'Blocks all traffic to and from pods in the namespace except DNS lookups, unless another policy allows it.',
-    snippet: policy('default-deny', `podSelector: {}\npolicyTypes: [Ingress, Egress]\negress:\n${setIn(DNS)}`),
-  },
-  {
     label: 'NetworkPolicy, allow from these pods',
     documentation: 'Allows pods with a label to reach an app in the same namespace on one port.',
     snippet: policy(
@@ -62,6 +46,22 @@ ingress:
       - protocol: \${4|TCP,UDP,SCTP|}
         port: \${5:8080}`,
     ),
+  },
+  {
+    label: 'NetworkPolicy, deny ingress by default',
+    documentation: 'Blocks all traffic to pods in the namespace, unless another policy allows it.',
+    snippet: policy('default-deny-ingress', 'podSelector: {}\npolicyTypes: [Ingress]'),
+  },
+  {
+    label: 'NetworkPolicy, deny egress by default',
+    documentation: 'Blocks all traffic from pods in the namespace except DNS, unless another policy allows it.',
+    snippet: policy('default-deny-egress', `podSelector: {}\npolicyTypes: [Egress]\negress:\n${setIn(DNS)}`),
+  },
+  {
+    label: 'NetworkPolicy, deny all traffic by default',
+    documentation:
+      'Blocks all traffic to and from pods in the namespace except DNS lookups, unless another policy allows it.',
+    snippet: policy('default-deny', `podSelector: {}\npolicyTypes: [Ingress, Egress]\negress:\n${setIn(DNS)}`),
   },
   {
     label: 'NetworkPolicy, allow from a namespace',

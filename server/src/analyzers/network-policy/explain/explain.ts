@@ -128,8 +128,12 @@ function chooseShownCase(
   { connection, evaluated, condition }: PlacedAnswer,
   { evaluate }: ExplanationContext,
 ): ShownCase {
-  const labeled = evaluated.outcome.allowed === 'depends' ? withLikelyLabels(connection, evaluated) : undefined
-  if (labeled) return { evaluated: evaluate(labeled.connection), conditions: labeled.conditions }
+  const { allowed } = evaluated.outcome
+  const labeled = allowed === false ? undefined : withLikelyLabels(connection, evaluated)
+  if (labeled && allowed === 'depends')
+    return { evaluated: evaluate(labeled.connection), conditions: labeled.conditions }
+  // Any labels are allowed, so the example labels are not a condition. They only let the tree point at the rule.
+  if (labeled && condition === '') return { evaluated: evaluate(labeled.connection), conditions: [] }
   return { evaluated, conditions: condition ? [condition] : [] }
 }
 
