@@ -50,7 +50,9 @@ export function parseRequest(
   const current = namespace ?? files?.namespace ?? 'default'
   const parsed = parseLine(text, files, current, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
   if (!('problem' in parsed)) return parsed
-  const mount = readDriverQuestion(text, () => [...new Set(files?.objectsOfKind('CSIDriver').map(({ name }) => name))])
+  const mount = readDriverQuestion(text, () => [
+    ...new Set(files?.objectsOfKind?.('CSIDriver').map(({ name }) => name)),
+  ])
   return mount ? { requests: [mount] } : (laterLine(text, parsed.problem.offset) ?? parsed)
 }
 

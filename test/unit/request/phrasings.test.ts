@@ -85,7 +85,7 @@ test.each([
   ["Error from server: the kiln isn't hot", /does not understand this error/],
   ["the pods' volume didn't mount", /^Enter a request/],
   ["get pods 'web", /is not closed/],
-  ['can alice read secrets', /It corresponds to get, list, watch/],
+  ['can alice write secrets', /It corresponds to create/],
   ['kubctl get pods', /Did you mean "kubectl get pods"/],
   ['who can get secrets', /Show Who Has Access/],
 ])('%s gets advice', (line, advice) => assert.match(read(line), advice))
