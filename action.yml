@@ -10,6 +10,9 @@ inputs:
   check:
     description: Set it to false to skip "whichrule check".
     default: "true"
+  fail-on:
+    description: The lowest severity for which "whichrule check" fails, error or warning, or never. For "whichrule diff", put --fail-on into the input diff.
+    default: error
   sarif:
     description: A file to which the problems are also written, for code scanning.
     default: ""
@@ -75,9 +78,10 @@ runs:
       shell: bash
       env:
         ARGS: ${{ inputs.args }}
+        FAIL_ON: ${{ inputs.fail-on }}
       run: |
         set -o noglob
-        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check $ARGS --format github
+        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check --fail-on "$FAIL_ON" $ARGS --format github
     # It also runs after problems were found. Without --fail-on, a change is not a failure.
     - if: ${{ !cancelled() && inputs.diff != '' }}
       shell: bash
@@ -102,6 +106,7 @@ runs:
       shell: bash
       env:
         ARGS: ${{ inputs.args }}
+        FAIL_ON: ${{ inputs.fail-on }}
         SARIF: ${{ inputs.sarif }}
       run: |
         set -o noglob
@@ -116,7 +121,7 @@ runs:
         done
         report="$RUNNER_TEMP/whichrule/check.sarif"
         status=0
-        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check $ARGS --format sarif > "$report" || status=$?
+        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check --fail-on "$FAIL_ON" $ARGS --format sarif > "$report" || status=$?
         # The file itself can be a link, so it is removed instead of overwritten.
         rm -f -- "$SARIF"
         mkdir -p -- "$(dirname -- "$SARIF")"

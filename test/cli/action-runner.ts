@@ -94,7 +94,7 @@ function isSkipped(step: Step, inputs: Inputs, job: Job): boolean {
 function evaluate(expression: string, inputs: Inputs, pullRequest: PullRequest | undefined): string {
   const commit = /^\$\{\{ github\.event\.pull_request\.(base|head)\.sha /.exec(expression)?.[1]
   if (commit === 'base' || commit === 'head') return pullRequest?.[commit] ?? ''
-  return readInput(expression, /^\$\{\{ inputs\.(\w+) \}\}$/, inputs)
+  return readInput(expression, /^\$\{\{ inputs\.([\w-]+) \}\}$/, inputs)
 }
 
 function environmentOf(step: Step, inputs: Inputs, checkout: string, pullRequest?: PullRequest): NodeJS.ProcessEnv {

@@ -34,6 +34,12 @@ test('The action writes annotations and SARIF, and fails only for errors', () =>
   assert.equal(countResults(runner.read(inputs.sarif)), 0)
 })
 
+test('The action passes fail-on to check', () => {
+  const { statuses, log } = prepareRunner().run(COMMAND_STEPS, { 'fail-on': 'never' })
+  assert.deepEqual(statuses, [0])
+  assert.match(log, /^::error file=policy.yaml/)
+})
+
 test('The action writes the diff to the job summary, and only fails for an error or with --fail-on', () => {
   const runner = prepareRunner()
   const policy = (level: string) => `apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: ${level} }]\n`

@@ -27,7 +27,7 @@ test('a file, a folder and a configuration that cannot be read are reported, and
       'whichrule: b.yaml cannot be read: permission denied.',
       'whichrule: closed cannot be read: permission denied.',
     ],
-    total: '1 problem (1 error) in 1 file (2 more not read). --fix fixes 1.',
+    total: '1 problem (1 error) in 1 file (2 more not read). 1 can be fixed with --fix.',
   })
   run('chmod 700 closed')
 })
@@ -107,7 +107,7 @@ for (const [name, make] of [
     assert.deepEqual(outcome(run('whichrule check a.yaml odd.yaml')), {
       status: 2,
       stderr: ['whichrule: odd.yaml cannot be read: it is not a regular file.'],
-      total: '1 problem (1 error) in 1 file (1 more not read). --fix fixes 1.',
+      total: '1 problem (1 error) in 1 file (1 more not read). 1 can be fixed with --fix.',
     })
     assert.equal(run('whichrule check .').status, 1)
     const requests = run('whichrule explain --requests odd.yaml a.yaml')
@@ -124,7 +124,7 @@ test('a file or folder whose name is not valid UTF-8 is reported, and the others
   run(`cp a.yaml "$(printf 'caf\\351.yaml')"; mkdir "$(printf 'd\\351')"`)
   const file = 'whichrule: caf\ufffd.yaml cannot be read: its path is not valid UTF-8.'
   const folder = 'whichrule: d\ufffd cannot be read: its path is not valid UTF-8.'
-  const total = (more: number) => `1 problem (1 error) in 1 file (${more} more not read). --fix fixes 1.`
+  const total = (more: number) => `1 problem (1 error) in 1 file (${more} more not read). 1 can be fixed with --fix.`
   assert.deepEqual(outcome(run('whichrule check .')), { status: 2, stderr: [file, folder], total: total(2) })
   assert.deepEqual(outcome(run('whichrule check a.yaml caf*')), { status: 2, stderr: [file], total: total(1) })
 })
@@ -136,7 +136,7 @@ test('circular links are skipped', () => {
   assert.deepEqual(outcome(run('whichrule check .')), {
     status: 1,
     stderr: [''],
-    total: '1 problem (1 error) in 1 file. --fix fixes 1.',
+    total: '1 problem (1 error) in 1 file. 1 can be fixed with --fix.',
   })
 })
 
@@ -153,7 +153,7 @@ test('links that lead out of a work tree are not followed, and nothing there is 
     assert.deepEqual(outcome(run(`whichrule check ${words}`)), {
       status: 1,
       stderr: ['repository/file.yaml', 'repository/folder', 'repository/root'].map(notRead),
-      total: '2 problems (2 errors) in 2 files (3 more not read). --fix fixes 2.',
+      total: '2 problems (2 errors) in 2 files (3 more not read). 2 can be fixed with --fix.',
     })
   assert.equal(run('whichrule check --fix repository').status, 0)
   assert.deepEqual(
@@ -182,7 +182,7 @@ test.runIf(isThorough)('a large file is read if it is named, otherwise skipped w
   write('a.yaml')
   write('large.yaml', POLICY + '#'.repeat(50_000_000))
   const message = 'whichrule: large.yaml was skipped: it is larger than 50 MB. To read it, pass its path.'
-  const total = '1 problem (1 error) in 1 file (1 more not read). --fix fixes 1.'
+  const total = '1 problem (1 error) in 1 file (1 more not read). 1 can be fixed with --fix.'
   for (const words of ['.', "'*.yaml'"]) {
     assert.deepEqual(outcome(run(`whichrule check ${words}`)), { status: 1, stderr: [message], total })
   }

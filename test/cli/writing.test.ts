@@ -73,7 +73,8 @@ test('the report does not promise fixes for files in other encodings', () => {
   const { run, write } = watchWorkspace()
   write('latin1.yaml', Buffer.from(`# caf\u00e9\n${POLICY}`, 'latin1'))
   write('a.yaml')
-  const total = '2 problems (2 errors) in 2 files. --fix fixes 1. --fix skips 1 in files that are not in UTF-8.\n'
+  const total =
+    '2 problems (2 errors) in 2 files. 1 can be fixed with --fix. --fix skips 1 in files that are not in UTF-8.\n'
   assert.ok(run('whichrule check .').stdout.includes(total))
 })
 

@@ -6,7 +6,7 @@ import { computeLogCoverage } from '../node/audit-log/read-log.ts'
 import { openRegularFile } from '../node/files/read-file.ts'
 import { parseFileDescriptor } from './files.ts'
 import type { Terminal } from './terminal.ts'
-import { streamOfDescriptor } from './text-file.ts'
+import { emptyPipeError, streamOfDescriptor } from './text-file.ts'
 
 /** Reads the files of --log, and shows the progress. */
 export async function readAuditLogs(
@@ -15,16 +15,19 @@ export async function readAuditLogs(
   terminal: Terminal,
 ): Promise<LogCoverage> {
   const worker = resolve(__dirname, 'lsp/audit-log-worker.js')
+  const emptyFiles: string[] = []
   const log = await computeLogCoverage(policy, files, {
     worker,
-    open: file => withProgress(file, terminal),
+    open: file => withProgress(file, terminal, () => emptyFiles.push(file)),
     fail: terminal.fail,
   })
   terminal.progress('')
+  const emptyPipe = emptyFiles.find(file => parseFileDescriptor(file) !== undefined)
+  if (emptyPipe !== undefined) throw emptyPipeError(emptyPipe)
   return log
 }
 
-async function* withProgress(file: string, terminal: Terminal): AsyncGenerator<Uint8Array> {
+async function* withProgress(file: string, terminal: Terminal, onEmpty: () => void): AsyncGenerator<Uint8Array> {
   const descriptor = parseFileDescriptor(file) ?? openRegularFile(resolve(terminal.cwd, file))
   const { size } = fstatSync(descriptor)
   let read = 0
@@ -34,4 +37,5 @@ async function* withProgress(file: string, terminal: Terminal): AsyncGenerator<U
     terminal.progress(`Reading ${file}: ${share}`)
     yield chunk
   }
+  if (read === 0) onEmpty()
 }

@@ -2,6 +2,7 @@ import type { Problem } from '../api/problem.ts'
 import { checkSnapshot } from '../features/check/diagnostics.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import type { OpenGroup } from './group.ts'
+import { findUnreportedSyntaxErrors } from './named-syntax.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -27,8 +28,9 @@ export function checkGroupFiles(opened: OpenGroup, terminal: Pick<Terminal, 'pro
       { ...options, deployment },
       { isChecked: file => batch.has(file), isNamed },
     )
+    const syntaxErrors = [...batch].filter(isNamed).flatMap(file => findUnreportedSyntaxErrors(file, problems, options))
     // Each batch reports the problems of the options at its first file.
-    problemsOfBatches.push(start === 0 ? problems : problems.filter(({ kind }) => kind !== 'config'))
+    problemsOfBatches.push(start === 0 ? problems : problems.filter(({ kind }) => kind !== 'config'), syntaxErrors)
   }
   terminal.progress('')
   return problemsOfBatches.flat()

@@ -1,11 +1,12 @@
-import { resolve } from 'node:path'
+import { relative, resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
 import { findOtherToolByFileName, isManifestFileName } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
+import { compileIgnoreList } from '../config/ignore.ts'
 import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { createPathCheck } from '../node/files/boundary.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
-import type { ConfigFile } from '../node/files/configuration.ts'
+import { type ConfigFile, withForwardSlashes } from '../node/files/configuration.ts'
 import { CHART_FILE } from '../workspace/charts/chart-paths.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
 import { resolvePath } from '../workspace/kustomize/kustomization.ts'
@@ -35,7 +36,7 @@ export interface FilesToCheck {
   paths: string[]
   /** It reads further files within the same boundary. */
   reader: ChartReader
-  /** The files that a configuration ignores. */
+  /** The files that a configuration or --exclude ignores. */
   ignored: InputFile[]
   /** The files that were not read. Each was reported. */
   unread: InputFile[]
@@ -44,6 +45,8 @@ export interface FilesToCheck {
 interface FilesQuestion extends ClusterQuestion {
   /** A role can be in question, so the Go files with markers are read too. */
   needsMarkers?: boolean
+  /** Patterns like those of `ignore` in a configuration, relative to the current folder. */
+  exclude?: readonly string[] | undefined
 }
 
 /** Reads all readable files that the command line names, those of its deployments, and what it asks kubectl or Helm for. */
@@ -84,7 +87,9 @@ export async function readFilesToCheck(
   const isOfOtherTool = ({ uri, depth }: InputFile) =>
     Boolean(depth) && !isManifestFileName(uri) && findOtherToolByFileName(uri) !== undefined
   const inputFiles = listed.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
-  const ignored = new Set(inputFiles.filter(file => configOf(file)?.ignores(file)))
+  const isExcluded = createExcludeFilter(question.exclude ?? [], cwd)
+  const isIgnored = (file: InputFile) => isExcluded(file) || configOf(file)?.ignores(file)
+  const ignored = new Set(inputFiles.filter(isIgnored))
   const wanted = inputFiles.filter(file => !ignored.has(file))
   const { read, unread } = await readInputFiles(wanted, terminal)
   for (const { uri } of unread) reported.add(uri)
@@ -92,7 +97,7 @@ export async function readFilesToCheck(
   const goFiles = needsMarkers ? listed.filter(isFoundGoFile) : []
   const readMarkers = (files: readonly InputFile[]) =>
     readMarkerFiles(
-      files.filter(file => !configOf(file)?.ignores(file)),
+      files.filter(file => !isIgnored(file)),
       terminal,
     )
   read.push(...(await readMarkers(goFiles)))
@@ -149,6 +154,12 @@ export async function readFilesToCheck(
     ignored: [...ignored],
     unread: wanted.filter(({ uri }) => !uris.has(uri)),
   }
+}
+
+function createExcludeFilter(patterns: readonly string[], cwd: string): (file: InputFile) => boolean {
+  if (patterns.length === 0) return () => false
+  const matches = compileIgnoreList(patterns)
+  return ({ path }) => path !== undefined && matches(withForwardSlashes(relative(cwd, path)))
 }
 
 function inputOf(

@@ -20,13 +20,21 @@ export interface CheckReport {
   documents(): number
   /** The number of files without supported objects. Reads some of them again. */
   empty(): number
-  /** Files that a configuration ignores. */
+  /** Files that a configuration or --exclude ignores. */
   ignored: number
   /** Files that were found but not read. */
   unread: number
   /** Whether something failed, so that the report is incomplete. */
   hasFailed: boolean
+  /** The lowest severity that gives exit status 1. */
+  failOn: FailOn
+  /** Only set if the current folder was checked because no path was given. */
+  defaultFolder?: { ignoresStdin: boolean } | undefined
 }
+
+export const FAIL_ON = ['error', 'warning', 'never'] as const
+
+export type FailOn = (typeof FAIL_ON)[number]
 
 /** The place of an object that is not in a file; undefined for any other. */
 export type NameObject = (uri: string, range?: Range) => string | undefined
@@ -66,5 +74,10 @@ export function filterReportBySeverity(report: CheckReport, least: Severity): Ch
 export const riskOfFixes = (fixes: readonly Fix[]): FixRisk | undefined =>
   fixes.some(({ safe }) => safe) ? undefined : fixes.find(({ risk }) => risk !== undefined)?.risk
 
-export const isFailedReport = (report: CheckReport): boolean =>
-  report.problems.some(({ severity }) => severity === 'error')
+/** Whether the problems give exit status 1. Problems that --severity hides count too. */
+export const isFailedReport = ({
+  problems,
+  minor = [],
+  failOn,
+}: Pick<CheckReport, 'problems' | 'minor' | 'failOn'>): boolean =>
+  failOn !== 'never' && [...problems, ...minor].some(hasSeverityAtLeast(failOn))

@@ -18,7 +18,7 @@ import { listRequestNamespaces } from '../workspace/answers/target-namespaces.ts
 import { CommandError } from './command.ts'
 import { parseFileDescriptor } from './files.ts'
 import type { Terminal } from './terminal.ts'
-import { streamOfDescriptor } from './text-file.ts'
+import { emptyPipeError, streamOfDescriptor } from './text-file.ts'
 
 /** The requests of one text. */
 export type RequestLine = Exclude<ParsedRequest, { problem: unknown }>
@@ -87,6 +87,7 @@ const repeatKey = (request: Request): string =>
 /** Without empty lines and lines that start with #. Numbers start at 1. */
 async function* textLines(source: string, terminal: Terminal): AsyncGenerator<{ number: number; text: string }> {
   let number = 0
+  let isEmpty = true
   try {
     const stream = streamOfDescriptor(
       parseFileDescriptor(source) ?? openRegularFile(resolve(terminal.cwd, source)),
@@ -95,11 +96,13 @@ async function* textLines(source: string, terminal: Terminal): AsyncGenerator<{ 
     for await (const line of readRequestLines(stream)) {
       number++
       const text = line.trim()
+      if (text !== '') isEmpty = false
       if (text !== '' && !text.startsWith('#')) yield { number, text: unquoted(text) }
     }
   } catch (error) {
     throw new CommandError(`${source} cannot be read: ${describeSystemError(error)}.`)
   }
+  if (isEmpty && parseFileDescriptor(source) !== undefined) throw emptyPipeError(source)
 }
 
 /** Among JSON objects, a one-line request can be a JSON string. */

@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import { fstatSync } from 'node:fs'
 import { toPrintableLine } from '../base/printable.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
 import { printableOutput } from './printable.ts'
@@ -82,6 +83,18 @@ export function createTerminal({ stdout, stderr, stdin, env, cwd }: StandardStre
     isClosed: () => closed,
     progress: progressLine.show,
     stdin,
+  }
+}
+
+/** Whether standard input is a shell's pipe or a redirected file, as opposed to a terminal or /dev/null. */
+export function isStdinRedirected({ stdin }: Terminal): boolean {
+  if (!('fd' in stdin) || typeof stdin.fd !== 'number') return false
+  try {
+    const stats = fstatSync(stdin.fd)
+    return stats.isFIFO() || stats.isFile()
+  } catch {
+    // On Windows, a process can be started without standard input.
+    return false
   }
 }
 

@@ -9,8 +9,9 @@ import { describeSystemError, readStream, TooLargeError } from '../node/files/re
 import { createFile, replaceFile } from '../node/files/replace-file.ts'
 import type { StoredCluster } from '../workspace/source-file.ts'
 import { type SourceFile, unreadFile } from '../workspace/source-file.ts'
+import { CommandError } from './command.ts'
 import { createInputBudget } from './file-room.ts'
-import type { InputFile } from './files.ts'
+import { type InputFile, STDIN_URI } from './files.ts'
 import { iterateWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -65,11 +66,17 @@ export async function readInputFiles(files: readonly InputFile[], terminal: Term
       } else terminal.fail(`${file.uri} cannot be read: ${describeSystemError(error)}.`)
     }
   }
+  const emptyPipe = read.find(({ path, text }) => path === undefined && text.trim() === '')
+  if (emptyPipe) throw emptyPipeError(emptyPipe.uri)
   for (const message of skipMessages(oversized)) terminal.err(`whichrule: ${message}`)
   for (const message of skipMessages(overTotal)) terminal.fail(message)
   const skipped = [...oversized, ...overTotal].map(({ uri, reason }) => unreadFile(uri, reason))
   return { read, unread: [...unread, ...skipped] }
 }
+
+/** An empty pipe usually means that the command before it failed, so it must not pass as input without problems. */
+export const emptyPipeError = (name: string): CommandError =>
+  new CommandError(`${name === '-' || name === STDIN_URI ? 'standard input' : name} is empty.`)
 
 const skipMessages = (files: readonly SkippedFile[]): string[] =>
   Array.from(

@@ -15,6 +15,7 @@ export function reportOn(text: string, problems: Partial<Problem>[], more: Parti
     ignored: 0,
     unread: 0,
     hasFailed: false,
+    failOn: 'error',
     ...more,
   }
 }

@@ -58,7 +58,7 @@ test('the text format shows place, message, rule, versions, related places and t
     = other.yaml:5:3: as there
     = fix: Change to "None"
 
-1 problem (1 error) in 1 file. --fix fixes 1.
+1 problem (1 error) in 1 file. 1 can be fixed with --fix.
 To skip tests and archives, list them under "ignore" in .whichrule.yaml.
 `,
   )

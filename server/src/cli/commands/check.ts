@@ -17,6 +17,7 @@ import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import {
   DEPLOYMENT_HELP,
   DEPLOYMENT_OPTIONS,
+  type DeploymentValues,
   expandDeploymentOption,
   filterGroupsByDeployment,
   isExternalDeployment,
@@ -25,6 +26,7 @@ import {
 import { PATHS_HELP } from '../files.ts'
 import { type FilesToCheck, readFilesToCheck } from '../files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
+import { type FileChange, formatPatch } from '../formats/patch.ts'
 import { deploymentsOfGroup, reportGaps } from '../gaps.ts'
 import { createObjectNamer, type FileGroup, type OpenGroup, openFileGroup, resolveCheckOptions } from '../group.ts'
 import {
@@ -42,13 +44,14 @@ import {
 } from '../options.ts'
 import {
   type CheckReport,
+  FAIL_ON,
   filterReportBySeverity,
   hasSeverityAtLeast,
   isFailedReport,
   riskOfFixes,
   SEVERITIES,
 } from '../report.ts'
-import type { Terminal } from '../terminal.ts'
+import { isStdinRedirected, type Terminal } from '../terminal.ts'
 import { type TextFile, writeTextFile } from '../text-file.ts'
 
 const HELP = `whichrule check: find problems in Kubernetes policy files.
@@ -69,19 +72,23 @@ ${VERSION_HELP} A range such as 1.33-1.36
                              reports problems in any of its versions.
 ${GATES_HELP}
 ${BUCKET_HELP}
+  --fail-on SEVERITY         Exit with 1 for a problem of at least this severity: error, warning or never.
+                             Default: error.
+  --exclude GLOB             Skip matching files and folders, like "ignore" in .whichrule.yaml. Can be repeated.
   --baseline PATH|git:REV    The earlier version of the files, to find changes that Kubernetes rejects.
                              git:REV... is the merge base of REV and HEAD.
   --as audit-policy          Read each file as kube-apiserver reads --audit-policy-file.
   --fix                      Apply the safe fixes to the files, and report the rest. Safe fixes never reduce what
                              is logged, allow or grant more, or move a rule.
   --fix --unsafe             Also apply other fixes, if they are the usual way to solve the problem.
+  --fix --dry-run            Print the fixes as a patch for git apply, and write nothing.
   --help                     Show this help.
 
 Settings are read from the nearest .whichrule.yaml above each file. Options override it.
 Comments disable a rule: "# whichrule-disable-next-line RULE -- why" for one line,
 "# whichrule-disable RULE -- why" for the document.
 
-Exit status: 0 no errors, 1 at least one problem of severity error, 2 the command failed,
+Exit status: 0 no errors, 1 at least one error (see --fail-on), 2 the command failed,
 or a file could not be read or written.
 
 Examples:
@@ -101,6 +108,9 @@ const OPTIONS = {
   as: { type: 'string' },
   fix: { type: 'boolean' },
   unsafe: { type: 'boolean' },
+  'dry-run': { type: 'boolean' },
+  'fail-on': { type: 'string' },
+  exclude: { type: 'string', multiple: true },
 } as const
 
 export const checkCommand: Command = { name: 'check', summary: 'find problems in files', help: HELP, run }
@@ -110,6 +120,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const values = expandDeploymentOption(typed, terminal)
   const format = parseChoiceOption('format', values.format, CHECK_FORMATS) ?? 'text'
   const severity = parseChoiceOption('severity', values.severity, SEVERITIES)
+  const failOn = parseChoiceOption('fail-on', values['fail-on'], FAIL_ON) ?? 'error'
   const given = {
     kubernetesVersion: parseVersionOption(values['kubernetes-version']),
     featureGates: parseFeatureGatesOption(values['feature-gates']),
@@ -120,12 +131,11 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
       .flatMap(name => parseChoiceOption('preset', name, PRESETS) ?? []),
     as: parseChoiceOption('as', values.as, ['audit-policy'] as const),
   }
-  if (values.fix && positionals.includes('-')) throw new CommandError('--fix cannot be used with standard input.')
-  if (isExternalDeployment(values) && (values.fix || values.baseline?.startsWith('git:')))
-    throw new CommandError('--fix and --baseline git:REV cannot be used with --external or --context.')
-  if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
-  const workload = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given, {
+  rejectConflictingOptions(values, positionals)
+  const paths = pathsOrDefault(positionals, values)
+  const workload = await readFilesToCheck(paths, terminal, values, given, {
     needsMarkers: true,
+    exclude: parseExcludeOption(values.exclude),
   })
   const presets = workload.groups.flatMap(group => resolveCheckOptions(group, given).presets ?? [])
   const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
@@ -138,15 +148,24 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   ).map(group => withOwnFiles(group, terminal))
   const results = opened.map(group => checkGroup(group, { ...values, least }, terminal))
   reportGaps(opened, terminal)
+  if (values['dry-run']) {
+    await printFixes(results, terminal)
+    writeLeft(results, { ...values, least }, terminal)
+    // Nothing was written, so the exit status describes the unchanged files.
+    const problems = opened.flatMap(unchanged => [
+      ...(unchanged.group.config?.problems ?? []),
+      ...checkGroupFiles(unchanged, terminal),
+    ])
+    return isFailedReport({ problems: problems.filter(isRootCause), failOn }) ? 1 : 0
+  }
   const written: GroupResult[] = []
   for (const result of results) written.push(await writeFixed(result, terminal))
-  if (values.fix)
-    writeLeft(
-      written.flatMap(({ problems }) => problems.filter(hasSeverityAtLeast(least))),
-      values.unsafe === true,
-      terminal,
-    )
-  const fullReport = toReport(workload, written, given, terminal)
+  if (values.fix) writeLeft(written, { ...values, least }, terminal)
+  const isDefaultFolder = positionals.length === 0 && paths.length > 0
+  const defaultFolder = isDefaultFolder
+    ? { ignoresStdin: values.baseline !== '-' && isStdinRedirected(terminal) }
+    : undefined
+  const fullReport = { ...toReport(workload, written, given, terminal), failOn, defaultFolder }
   // Programs get all problems, people only the first of those with the same cause.
   const report = format === 'json' ? fullReport : { ...fullReport, problems: fullReport.problems.filter(isRootCause) }
   await terminal.out(
@@ -157,6 +176,30 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     format,
   )
   return isFailedReport(report) ? 1 : 0
+}
+
+interface ModeOptions extends DeploymentValues, Omit<FixOptions, 'least'> {
+  'dry-run'?: boolean | undefined
+  format?: string | undefined
+  baseline?: string | undefined
+}
+
+function rejectConflictingOptions(values: ModeOptions, paths: readonly string[]): void {
+  const { fix, unsafe, 'dry-run': isDryRun, format = 'text', baseline } = values
+  if (fix && paths.includes('-')) throw new CommandError('--fix cannot be used with standard input.')
+  if (isExternalDeployment(values) && (fix || baseline?.startsWith('git:')))
+    throw new CommandError('--fix and --baseline git:REV cannot be used with --external or --context.')
+  if (unsafe && !fix) throw new CommandError('--unsafe needs --fix.')
+  if (isDryRun && !fix) throw new CommandError('--dry-run needs --fix.')
+  if (isDryRun && format !== 'text')
+    throw new CommandError(`--dry-run prints a patch, so it cannot be used with --format ${format}.`)
+}
+
+/** Rejects the patterns that `ignore` in a configuration rejects. */
+function parseExcludeOption(patterns: readonly string[] = []): readonly string[] {
+  if (patterns.some(pattern => pattern === '' || pattern.startsWith('!')))
+    throw new CommandError('a pattern of --exclude cannot be empty or start with "!".')
+  return patterns
 }
 
 /** Everything that a preset finds is listed if the user has turned it on. */
@@ -220,9 +263,31 @@ async function writeFixed(result: GroupResult, terminal: Terminal): Promise<Grou
     return source
   }
   const texts = await runUninterrupted(() => result.texts.map(write))
-  for (const uri of rejected) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
+  reportRejectedFixes(rejected, terminal)
   const isWritten = texts.every((source, i) => source === result.texts[i])
   return isWritten ? result : { ...result, texts, problems: checkTexts(texts, result, terminal) }
+}
+
+/** Prints the fixes as a patch, and lists them on standard error. */
+async function printFixes(results: readonly GroupResult[], terminal: Terminal): Promise<void> {
+  for (const { fixed, rejected } of results) {
+    for (const [uri, titles] of fixed) for (const title of titles) terminal.err(`would fix ${uri}: ${title}`)
+    reportRejectedFixes(rejected, terminal)
+  }
+  const changes = results.flatMap(listChanges)
+  if (changes.length === 0) terminal.err('no file would change')
+  await terminal.out(formatPatch(changes, terminal), 'patch')
+}
+
+function listChanges({ group, texts }: GroupResult): FileChange[] {
+  const fixedTexts = new Map(texts.map(({ uri, text }) => [uri, text]))
+  return group.files
+    .map(file => ({ file, text: fixedTexts.get(file.uri) ?? file.text }))
+    .filter(({ file, text }) => text !== file.text)
+}
+
+function reportRejectedFixes(uris: readonly string[], terminal: Terminal): void {
+  for (const uri of uris) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
 }
 
 /** A configuration with a mistake may mean to ignore files, so nothing that it applies to is fixed. */
@@ -235,7 +300,8 @@ function failIncomplete(groups: readonly FileGroup[], terminal: Terminal): void 
 }
 
 /** Reports how many fixes need a decision, and why. */
-function writeLeft(problems: readonly Problem[], unsafe: boolean, terminal: Terminal): void {
+function writeLeft(results: readonly GroupResult[], { least, unsafe }: FixOptions, terminal: Terminal): void {
+  const problems = results.flatMap(result => result.problems).filter(hasSeverityAtLeast(least))
   const risks = problems.filter(isRootCause).flatMap(({ fixes }) => riskOfFixes(fixes) ?? [])
   if (risks.length === 0) return
   const fixes = risks.length === 1 ? '1 fix' : `${risks.length} fixes`
@@ -249,7 +315,7 @@ function toReport(
   results: GroupResult[],
   given: CheckOptions,
   terminal: Terminal,
-): CheckReport {
+): Omit<CheckReport, 'failOn'> {
   const groups = results.map(({ group }) => group)
   const files = groups.flatMap(group => group.files)
   const configs = groups.flatMap(({ config }) => (config ? [config] : []))

@@ -1,11 +1,15 @@
 import type { Problem } from '../../api/problem.ts'
-import type { CheckReport, View } from '../report.ts'
+import { type CheckReport, hasSeverityAtLeast, type View } from '../report.ts'
 
 /**
- * JUnit XML: a suite for each file, and a case for each problem. Errors are failures. Other problems are the output of
- * a passing case, in line with the exit status. A file without problems has one passing case.
+ * JUnit XML: a suite for each file, and a case for each problem. Errors are failures, and so are warnings with
+ * --fail-on warning. Other problems are the output of a passing case. A file without problems has one passing case.
  */
-export function formatJunitReport({ problems, files }: CheckReport, view: View = { color: false }): string {
+export function formatJunitReport(
+  { problems, files, failOn }: CheckReport,
+  { nameObject }: View = { color: false },
+): string {
+  const view = { nameObject, isFailure: hasSeverityAtLeast(failOn === 'warning' ? 'warning' : 'error') }
   const suites = [...new Set([...files, ...problems.map(({ uri }) => uri)])]
   const byFile = new Map(suites.map(uri => [uri, [] as Problem[]]))
   for (const problem of problems) byFile.get(problem.uri)?.push(problem)
@@ -16,33 +20,35 @@ export function formatJunitReport({ problems, files }: CheckReport, view: View =
   )
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    element('testsuites', { name: 'whichrule', tests, failures: failures(problems) }),
+    element('testsuites', { name: 'whichrule', tests, failures: problems.filter(view.isFailure).length }),
     ...lines,
     '</testsuites>',
     '',
   ].join('\n')
 }
 
-const failures = (problems: readonly Problem[]): number =>
-  problems.filter(({ severity }) => severity === 'error').length
+interface JunitView extends Pick<View, 'nameObject'> {
+  isFailure(problem: Problem): boolean
+}
 
-function suite(uri: string, problems: readonly Problem[], view: View): string[] {
+function suite(uri: string, problems: readonly Problem[], view: JunitView): string[] {
   const tests = Math.max(problems.length, 1)
   const cases = problems.length === 0 ? [passing(uri)] : problems.flatMap(problem => testCase(uri, problem, view))
-  const head = element('testsuite', { name: uri, tests, failures: failures(problems), errors: 0, skipped: 0 })
+  const failures = problems.filter(view.isFailure).length
+  const head = element('testsuite', { name: uri, tests, failures, errors: 0, skipped: 0 })
   return [`  ${head}`, ...cases.map(line => `    ${line}`), '  </testsuite>']
 }
 
 const passing = (uri: string): string => element('testcase', { name: 'no problems', classname: uri }, '/')
 
-function testCase(uri: string, { rule, severity, message, range }: Problem, { nameObject }: View): string[] {
+function testCase(uri: string, problem: Problem, { nameObject, isFailure }: JunitView): string[] {
+  const { rule, severity, message, range } = problem
   const object = nameObject?.(uri, range)
   const place = object ?? `${range.start.line + 1}:${range.start.character + 1}`
   const details = escapeXml(`${object ?? `${uri}:${place}`}: ${severity}: ${message} [${rule}]`)
-  const inner =
-    severity === 'error'
-      ? `${element('failure', { type: rule, message })}${details}</failure>`
-      : `<system-out>${details}</system-out>`
+  const inner = isFailure(problem)
+    ? `${element('failure', { type: rule, message })}${details}</failure>`
+    : `<system-out>${details}</system-out>`
   return [element('testcase', { name: `${rule} at ${place}`, classname: uri }), `  ${inner}`, '</testcase>']
 }
 

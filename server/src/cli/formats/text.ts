@@ -17,7 +17,10 @@ export function formatTextReport(report: CheckReport, { color, nameObject }: Vie
   const least = SEVERITIES.findLast(level => minor.some(({ severity }) => severity === level))
   const hasFiles = report.writable.size + report.notUtf8.size > 0
   const advice = [
-    ...(least ? [`Not shown: ${bySeverity(minor).join(', ')}. List them with --severity ${least}.`] : []),
+    ...(report.defaultFolder?.ignoresStdin
+      ? ['Standard input was ignored. To check it, run "whichrule check -".']
+      : []),
+    ...(least ? [`Not shown: ${bySeverity(minor).join(', ')}. Add --severity ${least} to see more.`] : []),
     ...(isFailedReport(report) && hasFiles
       ? [`To skip tests and archives, list them under "ignore" in ${CONFIG_FILE}.`]
       : []),
@@ -98,9 +101,9 @@ function relatedNote(place: RelatedPlace, uri: string, nameObject?: NameObject):
 
 const position = ({ start }: Range): string => `${start.line + 1}:${start.character + 1}`
 
-/** "3 problems (1 error, 2 warnings) in 2 files. --fix fixes 1." */
+/** "3 problems (1 error, 2 warnings) in 2 files. 1 can be fixed with --fix." */
 function totals(
-  { problems, minor = [], files, writable, notUtf8, ignored, unread, empty }: CheckReport,
+  { problems, minor = [], files, writable, notUtf8, ignored, unread, empty, defaultFolder }: CheckReport,
   nameObject?: NameObject,
 ): string {
   const others = [
@@ -116,18 +119,20 @@ function totals(
       : minor.some(({ severity }) => severity === 'warning')
         ? 'errors'
         : 'errors or warnings'
-  if (problems.length === 0) return `No ${none} in ${where}${without}.`
+  const folder = defaultFolder ? 'Checked the current folder. ' : ''
+  if (problems.length === 0) return `${folder}No ${none} in ${where}${without}.`
   const fixes = fixNote(problems.filter(({ uri }) => writable.has(uri)))
   const left = problems.filter(({ fixes, uri }) => notUtf8.has(uri) && fixes.some(fix => fix.preferred)).length
   const leave = left === 0 ? '' : ` --fix skips ${left} in files that are not in UTF-8.`
-  return `${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')}) in ${where}${without}.${fixes}${leave}`
+  return `${folder}${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')}) in ${where}${without}.${fixes}${leave}`
 }
 
 function fixNote(problems: readonly Problem[]): string {
   const safe = problems.filter(({ fixes }) => fixes.some(fix => fix.safe)).length
   const unsafe = problems.filter(({ fixes }) => riskOfFixes(fixes) !== undefined).length
-  if (safe === 0) return unsafe === 0 ? '' : ` --fix --unsafe fixes ${unsafe}.`
-  return unsafe === 0 ? ` --fix fixes ${safe}.` : ` --fix fixes ${safe}, --fix --unsafe ${safe + unsafe}.`
+  if (safe === 0) return unsafe === 0 ? '' : ` ${unsafe} can be fixed with --fix --unsafe.`
+  const more = unsafe === 0 ? '' : `, and ${unsafe} more with --fix --unsafe`
+  return ` ${safe} can be fixed with --fix${more}.`
 }
 
 /** A file without supported objects has no problems, but that does not mean it is correct. */
