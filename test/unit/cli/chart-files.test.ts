@@ -37,7 +37,7 @@ test('files that only a chart reads are not counted, checked or fixed, whatever 
     'templates/account.yaml': `${account('web')}  annotations: {sum: "{{ .Files.Get "logo.png" | len }}"}\n`,
   }
   const { stdout, stderr, status } = await runWith(files, 'check --fix --unsafe')
-  assert.match(stdout, /^No problems in 2 files/)
+  assert.match(stdout, /^Checked the current folder\. No problems in 2 files/)
   assert.deepEqual({ stderr, status }, { stderr: '', status: 0 })
 })
 

@@ -56,7 +56,10 @@ test('--deployment takes every name that is listed, and options override the con
   assert.deepEqual(await holdersFor(CONFIGURED, '--deployment', 'test'), ['bob'])
   assert.deepEqual(await holdersFor(CONFIGURED, '--deployment', 'production', '.'), ['carol'])
   assert.deepEqual(await holdersFor(CONFIGURED, '--deployment', 'test', '--set', 'admin=dan'), ['dan'])
-  assert.match((await runWith(FILES, 'check --deployment live')).stdout, /^No problems in 4 files/)
+  assert.match(
+    (await runWith(FILES, 'check --deployment live')).stdout,
+    /^Checked the current folder\. No problems in 4 files/,
+  )
 })
 
 test('a configuration in a subfolder does not hide the deployments of the other files', async () => {

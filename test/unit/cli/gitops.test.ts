@@ -23,7 +23,7 @@ test('The files of "envs" are read, but not checked', async () => {
   const { stdout, stderr } = await runWith(files, 'served --deployment home')
   assert.match(stdout, /name: edit/)
   assert.doesNotMatch(stderr, /--external/)
-  assert.match((await runWith(files, 'check')).stdout, /^No problems/)
+  assert.match((await runWith(files, 'check')).stdout, /^Checked the current folder\. No problems/)
 })
 
 test('A kustomization with a syntax error is a gap, with or without an entry point', async () => {
