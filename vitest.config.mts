@@ -13,7 +13,7 @@ const SLOW = [
   'test/{large-inputs,other-editors,site}/*.test.ts',
   'test/fuzz/random.test.ts',
   'test/lsp/long-answers.test.ts',
-  'test/cli/{action,hostile-cases,installed}.test.ts',
+  'test/cli/{action,completion,hostile-cases,installed}.test.ts',
   'test/unit/{notices,yaml/bounds,rbac/growth,helm/growth}.test.ts',
   'test/editor/{two-folders,web-host}.test.ts',
   'test/unit/**/{hostile*,sql-property}.test.ts',

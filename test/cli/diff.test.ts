@@ -194,7 +194,7 @@ const errors: [name: string, script: string, message: RegExp][] = [
     /nothing to compare/,
   ],
   ['standard input', 'whichrule diff -', /Use --baseline FILE/],
-  ['a cluster', 'whichrule diff --context prod', /cannot use --external or --context/],
+  ['a cluster', 'whichrule diff --context prod', /only reads files/],
 ]
 
 test.each(errors)('error: %s', async (_, script, message) => {

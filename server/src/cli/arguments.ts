@@ -1,38 +1,81 @@
-import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { findNearestWord } from '../kubernetes/nearest.ts'
-import { CommandError } from './command.ts'
+import { parseArgs } from 'node:util'
+import { type CliArguments, listSpellings, type Option, type Options, takesValue } from './declaration.ts'
 
-type Options = NonNullable<ParseArgsConfig['options']>
-
-/** Parses the options and paths of a command line. Throws a CommandError that names the wrong word. */
-export function parseCliArguments<T extends Options>(args: string[], options: T) {
-  rejectOdd(args, options)
-  try {
-    return parseArgs({ args, options, allowPositionals: true, strict: true })
-  } catch (error) {
-    throw new CommandError(firstSentence(error))
-  }
+/** An option as it was typed. `declared` is missing if the command does not have it. */
+export interface OptionToken {
+  kind: 'option'
+  index: number
+  spelling: string
+  value: string | undefined
+  /** The value is part of the same word: "--format=json", "-ojson". */
+  isInline: boolean
+  declared: { name: string; option: Option } | undefined
 }
 
-function rejectOdd(args: string[], options: Options): void {
-  const { tokens } = parseArgs({ args, options, allowPositionals: true, strict: false, tokens: true })
+/** `word` is a positional, and `dashes` is the "--" that ends the options. */
+export type Token = OptionToken | { kind: 'word' | 'dashes'; index: number; value: string }
+
+/** Splits a command line into options and other words. It accepts anything; near-misses.ts finds the mistakes. */
+export function tokenize(args: readonly string[], options: Options): Token[] {
+  const entries = Object.entries(options)
+  const bySpelling = new Map(
+    entries.flatMap(([name, option]) => listSpellings(name, option).map(text => [text, { name, option }] as const)),
+  )
+  const config = entries.flatMap(([name, option]) => {
+    const type = takesValue(option) ? 'string' : 'boolean'
+    const names = option.alias ? [name, option.alias] : [name]
+    return names.map(long => [long, { type, ...(option.short && { short: option.short }) }] as const)
+  })
+  const { tokens } = parseArgs({
+    // The arrow of a connection would be read as a short option.
+    args: args.map(word => (word === '->' ? '→' : word)),
+    options: Object.fromEntries(config),
+    strict: false,
+    tokens: true,
+  })
+  return tokens.map((token): Token => {
+    const { index } = token
+    if (token.kind === 'positional') return { kind: 'word', index, value: args[index] ?? token.value }
+    if (token.kind === 'option-terminator') return { kind: 'dashes', index, value: '--' }
+    const { rawName: spelling, inlineValue: isInline = false } = token
+    // kubectl also accepts "-o=json".
+    const value = isInline && !spelling.startsWith('--') ? token.value?.replace(/^=/, '') : token.value
+    return { kind: 'option', index, spelling, value, isInline, declared: bySpelling.get(spelling) }
+  })
+}
+
+/** The words that give this token again. */
+export function wordsOfToken(token: Token): string[] {
+  if (token.kind !== 'option') return [token.value]
+  const { spelling, value, isInline } = token
+  if (value === undefined) return [spelling]
+  return isInline ? [`${spelling}=${value}`] : [spelling, value]
+}
+
+/** The values that one use of an option gives. */
+export const splitOptionValue = ({ multiple, choices }: Option, value: string): string[] =>
+  multiple && choices ? value.split(',') : [value]
+
+/** Collects the values of tokens that have no mistakes. */
+export function collectArguments<T extends Options>(tokens: readonly Token[]): CliArguments<T> {
+  const values: Record<string, string | string[] | boolean> = {}
+  const lists: Record<string, string[]> = {}
   for (const token of tokens) {
-    if (token.kind !== 'option') continue
-    const option = Object.hasOwn(options, token.name) ? options[token.name] : undefined
-    if (!option) throw new CommandError(`unknown option ${token.rawName}.${hint(token.name, options)}`)
-    const takesValue = option.type === 'string'
-    if (takesValue && token.value === undefined) throw new CommandError(`${token.rawName} needs a value.`)
-    if (!takesValue && token.value !== undefined) throw new CommandError(`${token.rawName} does not take a value.`)
+    if (token.kind !== 'option' || !token.declared) continue
+    const { name, option } = token.declared
+    if (option.multiple) lists[name] = [...(lists[name] ?? []), ...splitOptionValue(option, token.value ?? '')]
+    else values[name] = token.value ?? true
+  }
+  const words = tokens.flatMap(token => (token.kind === 'word' ? [token.value] : []))
+  return {
+    values: { ...values, ...lists } as CliArguments<T>['values'],
+    positionals: [...(lists.filename ?? []), ...words],
   }
 }
 
-function hint(name: string, options: Options): string {
-  const guess = findNearestWord(name, Object.keys(options))
-  return guess === undefined ? '' : ` Did you mean --${guess}?`
-}
+/** A command line that can be pasted into a shell. */
+export const formatCommandLine = (args: readonly string[]): string =>
+  ['whichrule', ...args.map(quoteForShell)].join(' ')
 
-/** parseArgs explains at length; its first sentence names the problem. */
-function firstSentence(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error)
-  return `${message.split(/\.\s|\n/, 1)[0]?.replace(/\.$/, '')}.`
-}
+export const quoteForShell = (word: string): string =>
+  /^[\w./:@%+=,-][\w./:@%+=,~-]*$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`

@@ -1,16 +1,25 @@
+import type { CliArguments, Options } from './declaration.ts'
 import type { Terminal } from './terminal.ts'
 
 /** 0 or 1 as the command defines them, 2 if the command failed. */
 export type ExitStatus = 0 | 1 | 2
 
 /** A subcommand: the word after `whichrule`. */
-export interface Command {
+export interface Command<T extends Options = Options> {
   name: string
   /** One line for the list of commands. */
   summary: string
-  /** The output of `whichrule NAME --help`. */
-  help: string
-  run(args: string[], terminal: Terminal): Promise<ExitStatus> | ExitStatus
+  /** Whole command lines. The help starts with them. */
+  examples: readonly string[]
+  /** The forms of the arguments. */
+  usage: readonly string[]
+  /** Paragraphs of the help. */
+  notes?: readonly string[]
+  options: T
+  exitStatus: string
+  /** The arguments that shells complete. Default: paths. */
+  listWords?(): readonly string[]
+  run(args: CliArguments<T>, terminal: Terminal): Promise<ExitStatus> | ExitStatus
 }
 
 /** The command cannot run: reported on stderr, with an empty stdout and exit status 2. */

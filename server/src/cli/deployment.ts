@@ -12,29 +12,6 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { CommandError } from './command.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Options of all commands that read objects. */
-export const DEPLOYMENT_OPTIONS = {
-  kustomize: { type: 'string', multiple: true },
-  helm: { type: 'string' },
-  values: { type: 'string', multiple: true },
-  set: { type: 'string', multiple: true },
-  release: { type: 'string' },
-  context: { type: 'string' },
-  deployment: { type: 'string' },
-  external: { type: 'boolean' },
-} as const
-
-/** For the commands that cannot use the output of another program. */
-export const IN_PROCESS_HELP = `  --deployment NAME          Only this one of those that "whichrule deployments" lists.
-  --kustomize DIR            Build this kustomization, or this cluster of Flux or Argo CD. Can be repeated.
-  --helm CHART               Render this chart.
-  --values FILE, --set K=V, --release NAME
-                             Values and release name for --helm.`
-
-export const DEPLOYMENT_HELP = `${IN_PROCESS_HELP}
-  --external                 Let kubectl or Helm build it, for example if it has remote resources.
-  --context NAME             Read the objects of a cluster with kubectl, except Secrets and ConfigMaps.`
-
 export interface NamedDeployment extends Deployment {
   /** Those of its paths that a configuration names, and that leave its repository. */
   outside?: ReadonlyMap<string, OutsideError> | undefined

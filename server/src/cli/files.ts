@@ -27,9 +27,8 @@ export type InputFile = {
 
 export const STDIN_URI = '<stdin>'
 
-export const PATHS_HELP = `A PATH is a file, a folder (all *.yaml, *.yml and *.json in it, and templates such as *.yaml.j2 and
-*.yaml.tmpl; not in .git and node_modules), a glob in quotes ('policies/**/*.yaml'), or - for standard
-input. The default is the current folder. Files over 50 MB are only read if PATH names them.`
+export const PATHS_HELP =
+  'A PATH is a file, a folder, a glob in quotes, or - for standard input. Default: the current folder.'
 
 /** The files that the command line names, without repetition, in the order of the arguments. */
 export function findInputFiles(words: readonly string[], terminal: Terminal, onMissing?: OnMissing): InputFile[] {

@@ -1,5 +1,4 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
-import { listOr } from '../base/wording.ts'
 import { suggestGate } from '../kubernetes/feature-gates.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import {
@@ -13,29 +12,43 @@ import {
 import { CommandError } from './command.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Options of check, explain, permissions and reach. */
-export const NAMESPACE_OPTION = { namespace: { type: 'string', short: 'n' } } as const
-
-/** Options of check, explain and reach. */
-export const CLUSTER_OPTIONS = {
-  ...NAMESPACE_OPTION,
-  'kubernetes-version': { type: 'string' },
-  'feature-gates': { type: 'string', multiple: true },
+export const NAMESPACE_OPTION = {
+  namespace: { short: 'n', value: 'NS', description: 'The namespace of objects and requests that have none.' },
 } as const
 
-/** Options of check and explain. */
-export const BUCKET_OPTIONS = { 'bucket-permission': { type: 'string', multiple: true } } as const
+export const VERSION_OPTION = {
+  'kubernetes-version': {
+    value: 'V',
+    description: `The target version, ${KNOWN_VERSIONS}. Default: the configured one, or ${formatMinor(NEWEST)}.`,
+  },
+} as const
 
-export const NAMESPACE_HELP = `  --namespace NS, -n NS      The namespace of objects and requests without one, as for kubectl apply -n NS.
-                             Default: the configured one, otherwise unknown.`
+export const CLUSTER_OPTIONS = {
+  ...NAMESPACE_OPTION,
+  ...VERSION_OPTION,
+  'feature-gates': { value: 'A=true,…', multiple: true, description: 'Feature gates that differ from the defaults.' },
+} as const
 
-export const VERSION_HELP = `  --kubernetes-version V     The target Kubernetes version, ${KNOWN_VERSIONS}. Default: the
-                             configured version, otherwise ${formatMinor(NEWEST)}.`
+export const BUCKET_OPTIONS = {
+  'bucket-permission': {
+    value: 'K=V',
+    multiple: true,
+    description:
+      'Names of a label-permission webhook: annotation=, label=, group=, resources=A,B. Default: those of the SD-EWAN operator.',
+  },
+} as const
 
-export const GATES_HELP = `  --feature-gates A=true,…   Feature gates that differ from the version's defaults.`
-
-export const BUCKET_HELP = `  --bucket-permission K=V    Names of a label-permission webhook: annotation=, label=, group=, resources=A,B.
-                             Can be repeated. Default: those of the SD-EWAN operator.`
+/** The first format is the default. */
+export const formatOption = <const Format extends string>(choices: readonly Format[]) =>
+  ({
+    format: {
+      short: 'o',
+      alias: 'output',
+      value: 'FORMAT',
+      choices,
+      description: `The output format, by default ${choices[0]}.`,
+    },
+  }) as const
 
 /** Parses "annotation=NAME" and "resources=A,B", which can be repeated. */
 export function parseBucketOption(texts: readonly string[] | undefined): Partial<BucketPermission> | undefined {
@@ -51,9 +64,13 @@ function bucketPair(text: string): [string, string | string[]] {
   return [key, key === 'resources' ? value.split(',').filter(resource => resource !== '') : value]
 }
 
-/** The text itself, if it is a supported version or range of versions. */
+/** The suffix of a distribution, as in v1.34.2-eks-1a2b3c and v1.34.2+k3s1. The end of a range is not a suffix. */
+const VERSION_SUFFIX = /(?<=^v?1\.\d+(?:\.\d+)?)(?:\+.*|-(?!v\d)[a-z].*)$/
+
+/** The text without a suffix, if it is a supported version or range of versions. */
 export function parseVersionOption(text: string | undefined): string | undefined {
-  if (text === undefined || parseVersionRange(text)) return text
+  const version = text?.replace(VERSION_SUFFIX, '')
+  if (version === undefined || parseVersionRange(version)) return version
   throw new CommandError(versionProblem(text))
 }
 
@@ -91,16 +108,4 @@ function gatePair(pair: string): [string, boolean] {
 export function parseNamespaceOption(text: string | undefined): string | undefined {
   if (text === undefined || isDns1123Label(text)) return text
   throw new CommandError(`--namespace ${text}: this is not the name of a namespace, such as shop.`)
-}
-
-/** One of an option's values. */
-export function parseChoiceOption<T extends string>(
-  option: string,
-  text: string | undefined,
-  choices: readonly T[],
-): T | undefined {
-  if (text === undefined) return undefined
-  const choice = choices.find(known => known === text)
-  if (choice === undefined) throw new CommandError(`--${option} ${text}: use ${listOr(choices)}.`)
-  return choice
 }

@@ -3,64 +3,57 @@
 import type { ParsedRequest, RequestProblem } from '../api/request.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { getRequestFiles } from '../workspace/request-files.ts'
-import type { parseCliArguments } from './arguments.ts'
 import { CommandError } from './command.ts'
 import { withConcernedChart } from './concerned-chart.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, expandDeploymentOption, filterGroupsByDeployment } from './deployment.ts'
+import type { CliArguments } from './declaration.ts'
+import { expandDeploymentOption, filterGroupsByDeployment } from './deployment.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { reportMissingBases } from './gaps.ts'
 import { openFileGroup, openGroupsAsCluster } from './group.ts'
+import { INPUT_OPTIONS } from './input-options.ts'
 import {
-  BUCKET_HELP,
   BUCKET_OPTIONS,
   CLUSTER_OPTIONS,
-  GATES_HELP,
-  NAMESPACE_HELP,
   parseBucketOption,
   parseFeatureGatesOption,
   parseNamespaceOption,
   requireSingleVersion,
-  VERSION_HELP,
 } from './options.ts'
+import { listRequestFlags, REQUEST_OPTIONS, withRequestFlags } from './request-arguments.ts'
 import {
   clusterQuestionOfFile,
   clusterQuestionOfRequests,
   type RequestContext,
   readDistinctRequests,
-  splitRequestArgument,
 } from './requests.ts'
 import type { Terminal } from './terminal.ts'
 
 export const QUESTION_OPTIONS = {
+  ...REQUEST_OPTIONS,
+  request: { value: 'TEXT', multiple: true, description: 'The same as REQUEST.' },
+  requests: {
+    value: 'FILE|-',
+    isPath: true,
+    description: 'A log, or a file with one request per line. Other lines and repeats are skipped.',
+  },
+  ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
   ...BUCKET_OPTIONS,
-  ...DEPLOYMENT_OPTIONS,
-  format: { type: 'string' },
-  request: { type: 'string', multiple: true },
-  requests: { type: 'string' },
 } as const
 
-/** `extraOptions`: the lines of the command's other options. */
-export const formatQuestionHelp = (extraOptions: string): string => `Options:
-  --request TEXT             The same as REQUEST: one line in quotes, or a document. Can be repeated.
-  --requests FILE|-          A log, or a file with one request per line; - for standard input. Other lines
-                             and repeats are skipped.
-${extraOptions}
-${NAMESPACE_HELP}
-${DEPLOYMENT_HELP}
-${VERSION_HELP}
-${GATES_HELP}
-${BUCKET_HELP}
-  --help                     Show this help.`
-
-type Arguments = ReturnType<typeof parseCliArguments<typeof QUESTION_OPTIONS>>
+type Arguments = CliArguments<typeof QUESTION_OPTIONS>
 
 /** The requests, and everything in the files that can answer them: by configuration (`chosen`), and as one cluster. */
-export async function openQuestions(command: string, { values: typed, positionals }: Arguments, terminal: Terminal) {
-  const isAsked = (typed.request ?? typed.requests) !== undefined
-  const { request: first, paths } = isAsked ? { paths: positionals } : splitRequestArgument(positionals, terminal.cwd)
+export async function openQuestions(
+  command: string,
+  { values: typed, positionals: paths }: Arguments,
+  terminal: Terminal,
+) {
   const named = expandDeploymentOption(typed, terminal)
-  const { request = first === undefined ? [] : [first], requests } = named
+  const { requests } = named
+  const request = (named.request ?? []).map(text => withRequestFlags(text, named))
+  const [flag] = listRequestFlags(named)
+  if (flag && requests !== undefined) throw new CommandError(`${flag} cannot be used with --requests.`)
   const given = {
     kubernetesVersion: requireSingleVersion(named['kubernetes-version'], command),
     featureGates: parseFeatureGatesOption(named['feature-gates']),
@@ -68,7 +61,7 @@ export async function openQuestions(command: string, { values: typed, positional
     namespace: parseNamespaceOption(named.namespace),
   }
   if ((request.length === 0) === (requests === undefined)) {
-    const message = `${command} needs either a request in quotes, such as 'get pods -n shop', or --requests FILE.`
+    const message = `${command} needs either a request, such as "get pods -n shop", or --requests FILE.`
     throw new CommandError(message)
   }
   if (requests === '-' && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { ParsedRequest, Request } from '../api/request.ts'
 import { countInWords } from '../base/wording.ts'
@@ -29,15 +28,6 @@ export interface RequestContext {
   /** That of requests without one. */
   namespace: string | undefined
   kubernetesVersion?: string | undefined
-}
-
-/** Takes the request from the first argument. Every request has a space, an arrow or a brace, and is not the name of a file. */
-export function splitRequestArgument(
-  words: readonly string[],
-  cwd: string,
-): { request?: string; paths: readonly string[] } {
-  const [first = '', ...paths] = words
-  return /\s|->|→|^\{"/.test(first) && !existsSync(resolve(cwd, first)) ? { request: first, paths } : { paths: words }
 }
 
 /** Reads `--requests`, without repeats. Other lines are only counted, because most lines of a log are not requests. */

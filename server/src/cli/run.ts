@@ -1,6 +1,6 @@
-import { findNearestWord } from '../kubernetes/nearest.ts'
-import { createColumn } from '../output/columns.ts'
+import { collectArguments, type Token, tokenize } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
+import { createCompletionCommand, createHelpCommand, versionCommand } from './commands/about.ts'
 import { allowCommand } from './commands/allow.ts'
 import { checkCommand } from './commands/check.ts'
 import { coverageCommand } from './commands/coverage.ts'
@@ -13,8 +13,10 @@ import { permissionsCommand } from './commands/permissions.ts'
 import { reachCommand } from './commands/reach.ts'
 import { rulesCommand } from './commands/rules.ts'
 import { servedCommand } from './commands/served.ts'
+import { formatCommandHelp, formatOverview } from './help.ts'
+import { createSuggestion, findMistake, formatWithDownload, guessCommand, isUrl } from './near-misses.ts'
+import { extractRequest, joinKubectlCommand } from './request-arguments.ts'
 import type { Terminal } from './terminal.ts'
-import { VERSION } from './version.ts'
 
 const COMMANDS: readonly Command[] = [
   checkCommand,
@@ -29,20 +31,19 @@ const COMMANDS: readonly Command[] = [
   servedCommand,
   rulesCommand,
   lspCommand,
+  createCompletionCommand(() => COMMANDS),
+  versionCommand,
+  createHelpCommand(() => COMMANDS),
 ]
 
-const padName = createColumn(COMMANDS.map(({ name }) => name))
-
-const HELP = `whichrule ${VERSION}: find mistakes in Kubernetes policies, and see which rule matches a request.
-
-Usage: whichrule COMMAND [OPTIONS] [PATH…]
-
-Commands:
-${COMMANDS.map(({ name, summary }) => `  ${padName(name)} ${summary}`).join('\n')}
-
-  whichrule COMMAND --help   shows help for a command
-  whichrule --version        prints the version
-`
+/** Options that stand for a command. */
+const COMMAND_OPTIONS: ReadonlyMap<string, string> = new Map([
+  ['--help', 'help'],
+  ['-h', 'help'],
+  ['--version', 'version'],
+  ['-V', 'version'],
+  ['-v', 'version'],
+])
 
 /** Runs a command line: takes the arguments after the program's name, and returns the exit status. */
 export async function runCli(args: string[], terminal: Terminal): Promise<ExitStatus> {
@@ -57,30 +58,55 @@ export async function runCli(args: string[], terminal: Terminal): Promise<ExitSt
 }
 
 async function dispatch([word, ...rest]: string[], terminal: Terminal): Promise<ExitStatus> {
-  if (word === undefined) throw new CommandError('no command given.', `\n${HELP}`)
-  if (word === '--version' || word === '-V') return print(`${VERSION}\n`, terminal)
-  const wantsHelp = word === 'help' || isHelp(word)
-  const name = wantsHelp ? rest[0] : word
-  if (name === undefined) return print(HELP, terminal)
-  const command = commandOf(name)
-  if (wantsHelp || beforeDashes(rest).some(isHelp)) return print(command.help, terminal)
-  return command.run(rest, terminal)
+  if (word === undefined) throw new CommandError('no command given.', `\n${formatOverview(COMMANDS)}`)
+  const command = findCommand(COMMAND_OPTIONS.get(word) ?? word)
+  if (!command) throw describeUnknownCommand(word, rest, terminal.cwd)
+  if (beforeDashes(rest).some(isHelp)) {
+    await terminal.out(formatCommandHelp(command, terminal.width))
+    return 0
+  }
+  const tokens = tokenizeFor(command, rest)
+  rejectMistakes(tokens, command)
+  if (findUrl(command, rest)) throw suggest('a PATH cannot be a URL.', command, rest)
+  const withRequest = takesRequest(command)
+    ? extractRequest(tokens, command.name, command.options, terminal.cwd)
+    : tokens
+  return command.run(collectArguments(withRequest), terminal)
 }
 
-function commandOf(name: string): Command {
-  const command = COMMANDS.find(known => known.name === name)
-  if (command) return command
-  const names = COMMANDS.map(known => known.name)
-  const guess = findNearestWord(name, names)
-  const hint = guess === undefined ? `Commands: ${names.join(', ')}.` : `Did you mean ${guess}?`
-  throw new CommandError(`unknown command ${name}. ${hint}`)
+/** Only suggests a command line that is valid: a corrected option can still have a wrong value. */
+function rejectMistakes(tokens: readonly Token[], command: Command): void {
+  const { message, corrected } = findMistake(tokens, command) ?? {}
+  if (message === undefined) return
+  const isValid = corrected && !findMistake(tokenizeFor(command, corrected), command)
+  throw isValid ? suggest(message, command, corrected) : new CommandError(message)
+}
+
+const findCommand = (word: string | undefined): Command | undefined => COMMANDS.find(({ name }) => name === word)
+
+const takesRequest = ({ options }: Command): boolean => 'request' in options
+
+const tokenizeFor = (command: Command, args: readonly string[]): Token[] =>
+  tokenize(takesRequest(command) ? joinKubectlCommand(args, command.options) : args, command.options)
+
+/** Finds a URL that is given as a PATH. In a request, a URL is the destination of a connection. */
+function findUrl(command: Command, args: readonly string[]): string | undefined {
+  const tokens = tokenizeFor(command, args).filter(token => token.kind !== 'word' || !takesRequest(command))
+  return collectArguments(tokens).positionals.find(isUrl)
+}
+
+const suggest = (message: string, command: Command, args: readonly string[]): CommandError =>
+  createSuggestion(message, formatWithDownload([command.name, ...args], findUrl(command, args)))
+
+function describeUnknownCommand(word: string, rest: readonly string[], cwd: string): CommandError {
+  const names = COMMANDS.map(({ name }) => name)
+  const [guess, ...args] = guessCommand([word, ...rest], names, cwd) ?? []
+  const command = findCommand(guess)
+  if (!command) return new CommandError(`unknown command ${word}. Commands: ${names.join(', ')}.`)
+  const corrected = findMistake(tokenizeFor(command, args), command)?.corrected ?? args
+  return suggest(`"${word}" is not a command.`, command, corrected)
 }
 
 const isHelp = (word: string): boolean => word === '--help' || word === '-h'
 
 const beforeDashes = (args: string[]): string[] => (args.includes('--') ? args.slice(0, args.indexOf('--')) : args)
-
-async function print(text: string, terminal: Terminal): Promise<ExitStatus> {
-  await terminal.out(text)
-  return 0
-}

@@ -4,6 +4,7 @@ import { toPrintableLine } from '../base/printable.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
 import { printableOutput } from './printable.ts'
 import { createProgressLine } from './progress-line.ts'
+import { wrapToWidth } from './wrap.ts'
 
 /**
  * The part of its process that a command uses. File names, values and system messages can contain anything, so control
@@ -16,8 +17,11 @@ export interface Terminal {
   configTree?: FileTree
   /** Whether stdout shows colors. */
   color: boolean
+  /** The columns of stdout, if it is a terminal. */
+  width?: number | undefined
   /**
-   * `format` is the command's --format. Resolves when more can be written, so that a slow reader slows down the
+   * `format` is the command's --format. The format "text" is wrapped to `width`.
+   * Resolves when more can be written, so that a slow reader slows down the
    * command.
    */
   out(text: string, format?: string): Promise<void>
@@ -49,6 +53,7 @@ interface StandardStreams {
 
 export function createTerminal({ stdout, stderr, stdin, env, cwd }: StandardStreams): Terminal {
   const color = wantsColor(env, stdout.isTTY === true)
+  const width = (stdout.isTTY && stdout.columns) || undefined
   let failed = false
   let closed = false
   const progressLine = createProgressLine(stderr, env)
@@ -69,10 +74,13 @@ export function createTerminal({ stdout, stderr, stdin, env, cwd }: StandardStre
     cwd: cwd(),
     tree: DISK,
     color,
-    async out(text, format = 'text') {
+    width,
+    async out(text, format) {
       if (text === '' || closed) return
       progressLine.makeRoom()
-      if (!stdout.write(printableOutput(text, format, color))) await once(stdout, 'drain').catch(throwUnlessClosed)
+      const fitted = width && format === 'text' ? wrapToWidth(text, width) : text
+      if (!stdout.write(printableOutput(fitted, format ?? 'text', color)))
+        await once(stdout, 'drain').catch(throwUnlessClosed)
     },
     err,
     fail(line, details) {

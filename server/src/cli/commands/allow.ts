@@ -6,60 +6,56 @@ import { allowRequests } from '../../features/allow/allow.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { describeSystemError } from '../../node/files/read-file.ts'
 import { runUninterrupted } from '../../node/files/uninterrupted.ts'
-import { parseCliArguments } from '../arguments.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import type { CliArguments } from '../declaration.ts'
 import { expandDeploymentOption, isExternalDeployment } from '../deployment.ts'
 import { PATHS_HELP, parseFileDescriptor } from '../files.ts'
 import { ALLOW_FORMATS, formatAllowance } from '../formats/allow.ts'
 import type { FileChange } from '../formats/patch.ts'
 import { reportOtherGaps } from '../gaps.ts'
 import type { OpenGroup } from '../group.ts'
-import { parseChoiceOption } from '../options.ts'
+import { formatOption } from '../options.ts'
 import { runWithProgress } from '../progress.ts'
-import { formatQuestionHelp, openQuestions, QUESTION_OPTIONS } from '../questions.ts'
+import { openQuestions, QUESTION_OPTIONS } from '../questions.ts'
 import type { Terminal } from '../terminal.ts'
 import { type TextFile, writeTextFile } from '../text-file.ts'
 
-const HELP = `whichrule allow: find the edit that allows a request, and print it as a patch.
+const OPTIONS = {
+  ...formatOption(ALLOW_FORMATS),
+  write: {
+    description:
+      'Apply the first edit to the files. With --requests, an edit that is dangerous or for several subjects is only printed.',
+  },
+  exact: { description: 'Grant only the request. By default, a service account also gets related verbs and objects.' },
+  ...QUESTION_OPTIONS,
+} as const
 
-Usage: whichrule allow REQUEST [OPTIONS] [PATH…]
-       whichrule allow --requests FILE|- [OPTIONS] [PATH…]
-
-${PATHS_HELP}
-
-${formatQuestionHelp(`  --write                    Apply the first edit to the files. With --requests, an edit that is dangerous
-                             or for several subjects is only printed.
-  --exact                    Grant only the request. By default, a service account gets what it needs to go
-                             on working: other objects, the scope of its role, and related verbs.
-  --format FORMAT            ${ALLOW_FORMATS.join(', ')}. Default: text.`)}
-
-A request has the same forms as for "whichrule explain". Several requests get one edit.
-
-Exit status: 0 the edit allows every request, or none is needed, 1 no edit allows at least one of them,
-or --write leaves something to apply, 2 the command failed, or a file could not be read or written.
-
-Examples:
-  whichrule allow 'shop/web -> db/postgres 5432'
-  kubectl logs deploy/web | whichrule allow --requests -
-`
-
-const OPTIONS = { ...QUESTION_OPTIONS, write: { type: 'boolean' }, exact: { type: 'boolean' } } as const
-
-export const allowCommand: Command = {
+export const allowCommand: Command<typeof OPTIONS> = {
   name: 'allow',
   summary: 'find the edit that allows a request',
-  help: HELP,
+  examples: [
+    'whichrule allow list configmaps -n shop --as shop/web',
+    "whichrule allow 'shop/web -> db/postgres 5432' --write",
+    'kubectl logs deploy/web | whichrule allow --requests -',
+  ],
+  usage: ['VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', "'REQUEST' [OPTIONS] [PATH…]"],
+  notes: [
+    'Prints the edit as a patch. A REQUEST has the same forms as for "whichrule explain". Several requests get one edit.',
+    PATHS_HELP,
+  ],
+  options: OPTIONS,
+  exitStatus:
+    '0 the edit allows every request, or none is needed, 1 no edit allows at least one of them, or --write leaves something to apply, 2 the command failed, or a file could not be read or written.',
   run,
 }
 
-async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const parsed = parseCliArguments(args, OPTIONS)
-  const { values, positionals } = parsed
-  const format = parseChoiceOption('format', values.format, ALLOW_FORMATS) ?? 'text'
+async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
+  const { values, positionals } = args
+  const format = values.format ?? 'text'
   const isPiped = positionals.some(word => parseFileDescriptor(word) !== undefined)
   if (values.write && (isPiped || isExternalDeployment(expandDeploymentOption(values, terminal))))
     throw new CommandError('--write cannot be used with objects from standard input, --external or --context.')
-  const { lines, chosen, together } = await openQuestions('allow', parsed, terminal)
+  const { lines, chosen, together } = await openQuestions('allow', args, terminal)
   const requests: Request[] = []
   for await (const line of lines) requests.push(...line.requests)
   if (requests.length === 0) throw new CommandError(`${values.requests} has no request.`)

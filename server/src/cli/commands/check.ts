@@ -10,13 +10,11 @@ import { PRESETS } from '../../rules/presets.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { hasSupportedObjects } from '../../workspace/supported-objects.ts'
 import { parseStream } from '../../yaml/stream.ts'
-import { parseCliArguments } from '../arguments.ts'
 import { readBaselineTexts } from '../baseline/baseline.ts'
 import { checkGroupFiles } from '../check-files.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import type { CliArguments } from '../declaration.ts'
 import {
-  DEPLOYMENT_HELP,
-  DEPLOYMENT_OPTIONS,
   type DeploymentValues,
   expandDeploymentOption,
   filterGroupsByDeployment,
@@ -29,18 +27,16 @@ import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
 import { type FileChange, formatPatch } from '../formats/patch.ts'
 import { deploymentsOfGroup, reportGaps } from '../gaps.ts'
 import { createObjectNamer, type FileGroup, type OpenGroup, openFileGroup, resolveCheckOptions } from '../group.ts'
+import { INPUT_OPTIONS } from '../input-options.ts'
+import { withNamedChart } from '../named-chart.ts'
 import {
-  BUCKET_HELP,
   BUCKET_OPTIONS,
   CLUSTER_OPTIONS,
-  GATES_HELP,
-  NAMESPACE_HELP,
+  formatOption,
   parseBucketOption,
-  parseChoiceOption,
   parseFeatureGatesOption,
   parseNamespaceOption,
   parseVersionOption,
-  VERSION_HELP,
 } from '../options.ts'
 import {
   type CheckReport,
@@ -54,82 +50,73 @@ import {
 import { isStdinRedirected, type Terminal } from '../terminal.ts'
 import { type TextFile, writeTextFile } from '../text-file.ts'
 
-const HELP = `whichrule check: find problems in Kubernetes policy files.
-
-Usage: whichrule check [OPTIONS] [PATH…]
-
-${PATHS_HELP}
-
-Options:
-  --format FORMAT            ${CHECK_FORMATS.join(', ')}. Default: text.
-  --preset NAME              More rules: security (what works but is risky) or tidy (text without effect).
-                             Can be repeated.
-  --severity SEVERITY        List the problems down to this severity: error, warning, information or hint.
-                             Default: warning. With security: information. With tidy, and for json: hint.
-${NAMESPACE_HELP}
-${DEPLOYMENT_HELP}
-${VERSION_HELP} A range such as 1.33-1.36
-                             reports problems in any of its versions.
-${GATES_HELP}
-${BUCKET_HELP}
-  --fail-on SEVERITY         Exit with 1 for a problem of at least this severity: error, warning or never.
-                             Default: error.
-  --exclude GLOB             Skip matching files and folders, like "ignore" in .whichrule.yaml. Can be repeated.
-  --baseline PATH|git:REV    The earlier version of the files, to find changes that Kubernetes rejects.
-                             git:REV... is the merge base of REV and HEAD.
-  --as audit-policy          Read each file as kube-apiserver reads --audit-policy-file.
-  --fix                      Apply the safe fixes to the files, and report the rest. Safe fixes never reduce what
-                             is logged, allow or grant more, or move a rule.
-  --fix --unsafe             Also apply other fixes, if they are the usual way to solve the problem.
-  --fix --dry-run            Print the fixes as a patch for git apply, and write nothing.
-  --help                     Show this help.
-
-Settings are read from the nearest .whichrule.yaml above each file. Options override it.
-Comments disable a rule: "# whichrule-disable-next-line RULE -- why" for one line,
-"# whichrule-disable RULE -- why" for the document.
-
-Exit status: 0 no errors, 1 at least one error (see --fail-on), 2 the command failed,
-or a file could not be read or written.
-
-Examples:
-  whichrule check audit-policy.yaml
-  whichrule check --format sarif policies > whichrule.sarif
-  helm template . | whichrule check -
-`
-
 const OPTIONS = {
+  ...formatOption(CHECK_FORMATS),
+  preset: { choices: PRESETS, multiple: true, description: 'More rules, for risky settings or text without effect.' },
+  severity: {
+    value: 'LEVEL',
+    choices: SEVERITIES,
+    description:
+      'List problems down to this severity. Default: warning; information with security; hint with tidy or json.',
+  },
+  fix: { description: 'Apply the safe fixes, which never log less, allow more or move a rule.' },
+  unsafe: { description: 'With --fix, also apply the other usual fixes.' },
+  'dry-run': { description: 'With --fix, print the fixes as a patch and write nothing.' },
+  'fail-on': {
+    value: 'LEVEL',
+    choices: FAIL_ON,
+    description: 'Exit with 1 for a problem of at least this severity. Default: error.',
+  },
+  exclude: {
+    value: 'GLOB',
+    multiple: true,
+    isPath: true,
+    description: 'Skip matching files and folders, like "ignore" in .whichrule.yaml.',
+  },
+  baseline: {
+    value: 'PATH|git:REV',
+    isPath: true,
+    description: 'The earlier version of the files, to find changes that Kubernetes rejects.',
+  },
+  'read-as': { choices: ['audit-policy'], description: 'Read each file as kube-apiserver reads --audit-policy-file.' },
+  ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
   ...BUCKET_OPTIONS,
-  ...DEPLOYMENT_OPTIONS,
-  format: { type: 'string' },
-  preset: { type: 'string', multiple: true },
-  severity: { type: 'string' },
-  baseline: { type: 'string' },
-  as: { type: 'string' },
-  fix: { type: 'boolean' },
-  unsafe: { type: 'boolean' },
-  'dry-run': { type: 'boolean' },
-  'fail-on': { type: 'string' },
-  exclude: { type: 'string', multiple: true },
 } as const
 
-export const checkCommand: Command = { name: 'check', summary: 'find problems in files', help: HELP, run }
+export const checkCommand: Command<typeof OPTIONS> = {
+  name: 'check',
+  summary: 'find problems in files',
+  examples: [
+    'whichrule check manifests/',
+    'whichrule check charts/shop --values production.yaml',
+    'whichrule check -o sarif > whichrule.sarif',
+    'helm template . | whichrule check -',
+  ],
+  usage: ['[OPTIONS] [PATH…]'],
+  notes: [
+    PATHS_HELP,
+    'Options override the nearest .whichrule.yaml. --kubernetes-version can be a range, such as 1.33-1.36. The comment "# whichrule-disable-next-line RULE -- why" disables a rule.',
+  ],
+  options: OPTIONS,
+  exitStatus:
+    '0 no errors, 1 at least one error (see --fail-on), 2 the command failed, or a file could not be read or written.',
+  run,
+}
 
-async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = parseCliArguments(args, OPTIONS)
+async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
+  const { values: typed, positionals } = withNamedChart(args, terminal)
   const values = expandDeploymentOption(typed, terminal)
-  const format = parseChoiceOption('format', values.format, CHECK_FORMATS) ?? 'text'
-  const severity = parseChoiceOption('severity', values.severity, SEVERITIES)
-  const failOn = parseChoiceOption('fail-on', values['fail-on'], FAIL_ON) ?? 'error'
+  const format = values.format ?? 'text'
+  const severity = values.severity
+  const failOn = values['fail-on'] ?? 'error'
   const given = {
     kubernetesVersion: parseVersionOption(values['kubernetes-version']),
     featureGates: parseFeatureGatesOption(values['feature-gates']),
     bucketPermission: parseBucketOption(values['bucket-permission']),
     namespace: parseNamespaceOption(values.namespace),
-    presets: values.preset
-      ?.flatMap(names => names.split(','))
-      .flatMap(name => parseChoiceOption('preset', name, PRESETS) ?? []),
-    as: parseChoiceOption('as', values.as, ['audit-policy'] as const),
+    presets: values.preset,
+    as: values['read-as'],
   }
   rejectConflictingOptions(values, positionals)
   const paths = pathsOrDefault(positionals, values)

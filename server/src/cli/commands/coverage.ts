@@ -2,52 +2,55 @@ import { formatShortList } from '../../analyzers/quoting.ts'
 import { acceptAuditPolicy, coverage as coverageOf, findAuditPolicy } from '../../features/query/coverage.ts'
 import { coverageLimitsInWords } from '../../features/query/coverage-rows.ts'
 import { buildAuditLogQuery, ENGINES } from '../../node/audit-log/sql.ts'
-import { parseCliArguments } from '../arguments.ts'
 import { readAuditLogs } from '../audit-log.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import type { CliArguments } from '../declaration.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { COVERAGE_FORMATS, formatCoverage } from '../formats/coverage.ts'
 import { resolveCheckOptions } from '../group.ts'
-import { parseChoiceOption, requireSingleVersion, VERSION_HELP } from '../options.ts'
+import { INPUT_OPTIONS } from '../input-options.ts'
+import { formatOption, requireSingleVersion, VERSION_OPTION } from '../options.ts'
 import type { Terminal } from '../terminal.ts'
 
-const HELP = `whichrule coverage: show what an audit policy logs.
-
-Usage: whichrule coverage [OPTIONS] [POLICY]
-
-Lists security-relevant operations, such as reading Secrets or running commands in pods, with the level at
-which they are logged and the rule that decides. POLICY is a file, a folder with one audit policy, or - for
-standard input. The default is the current folder. To compare two versions, use "whichrule diff".
-
-Options:
-  --log FILE…                Also show which rules fill an audit log, and what this policy would drop. FILE is a log
-                             that kube-apiserver wrote, also compressed with gzip, or - for standard input.
-  --sql ENGINE               Only print a query that does the same where the log already is: ${ENGINES.join(' or ')}.
-  --format FORMAT            ${COVERAGE_FORMATS.join(', ')}. Default: text.
-${VERSION_HELP}
-  --help                     Show this help.
-
-Exit status: 0 success, 1 the file contains no audit policy that kube-apiserver accepts, 2 the command failed,
-or a file could not be read.
-
-Examples:
-  whichrule coverage audit-policy.yaml
-  whichrule coverage audit-policy.yaml --log /var/log/kubernetes/audit*
-`
-
 const OPTIONS = {
-  'kubernetes-version': { type: 'string' },
-  log: { type: 'string', multiple: true },
-  sql: { type: 'string' },
-  format: { type: 'string' },
+  ...formatOption(COVERAGE_FORMATS),
+  log: {
+    value: 'FILE',
+    multiple: true,
+    isPath: true,
+    description:
+      'Also show which rules fill this audit log, and what the policy would drop. It can be compressed with gzip, or - for standard input.',
+  },
+  sql: {
+    value: 'ENGINE',
+    choices: ENGINES,
+    description: 'Only print a query that does the same where the log already is.',
+  },
+  filename: INPUT_OPTIONS.filename,
+  ...VERSION_OPTION,
 } as const
 
-export const coverageCommand: Command = { name: 'coverage', summary: 'show what an audit policy logs', help: HELP, run }
+export const coverageCommand: Command<typeof OPTIONS> = {
+  name: 'coverage',
+  summary: 'show what an audit policy logs',
+  examples: [
+    'whichrule coverage audit-policy.yaml',
+    'whichrule coverage audit-policy.yaml --log /var/log/kubernetes/audit*',
+  ],
+  usage: ['[OPTIONS] [POLICY]'],
+  notes: [
+    'Lists security-relevant operations, such as reading Secrets, with their level and the rule that decides. POLICY is a file, a folder with one audit policy, or - for standard input. Default: the current folder.',
+  ],
+  options: OPTIONS,
+  exitStatus:
+    '0 success, 1 the file contains no audit policy that kube-apiserver accepts, 2 the command failed, or a file could not be read.',
+  run,
+}
 
-async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values, positionals } = parseCliArguments(args, OPTIONS)
-  const format = parseChoiceOption('format', values.format, COVERAGE_FORMATS) ?? 'text'
-  const engine = parseChoiceOption('sql', values.sql, ENGINES)
+async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
+  const { values, positionals } = args
+  const format = values.format ?? 'text'
+  const engine = values.sql
   // The shell replaces a pattern after --log by several words.
   const [policy = '.', ...words] = positionals
   const logs = values.log && [...values.log, ...words]

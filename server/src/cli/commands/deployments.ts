@@ -1,27 +1,22 @@
 import type { DeploymentSummary } from '../../api/deployment.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { listDeployments } from '../../features/query/deployments.ts'
-import { parseCliArguments } from '../arguments.ts'
 import { createPaint } from '../color.ts'
 import type { Command, ExitStatus } from '../command.ts'
-import {
-  DEPLOYMENT_HELP,
-  DEPLOYMENT_OPTIONS,
-  expandDeploymentOption,
-  filterGroupsByDeployment,
-  pathsOrDefault,
-} from '../deployment.ts'
+import type { CliArguments } from '../declaration.ts'
+import { expandDeploymentOption, filterGroupsByDeployment, pathsOrDefault } from '../deployment.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { adviseDownload } from '../gaps.ts'
 import { openFileGroup } from '../group.ts'
+import { INPUT_OPTIONS } from '../input-options.ts'
+import { withNamedChart } from '../named-chart.ts'
 import {
-  NAMESPACE_HELP,
+  formatOption,
   NAMESPACE_OPTION,
-  parseChoiceOption,
   parseNamespaceOption,
   requireSingleVersion,
-  VERSION_HELP,
+  VERSION_OPTION,
 } from '../options.ts'
 import { BUILDING, runWithProgress } from '../progress.ts'
 import type { View } from '../report.ts'
@@ -29,48 +24,31 @@ import type { Terminal } from '../terminal.ts'
 
 const FORMATS = ['text', 'json'] as const
 
-const HELP = `whichrule deployments: list the deployments in the files, with their assumptions and gaps.
-
-Usage: whichrule deployments [OPTIONS] [PATH…]
-
-${PATHS_HELP}
-
-A deployment is a set of objects that are applied together: what Flux or Argo CD reaches, what a
-kustomization builds, what a chart renders, or plain files. Only objects that can matter to a problem or an
-answer are counted. A gap is something that is not in the files, or that cannot be built.
-
-Options:
-  --format FORMAT            ${FORMATS.join(', ')}. Default: text.
-${NAMESPACE_HELP}
-${DEPLOYMENT_HELP}
-${VERSION_HELP}
-  --help                     Show this help.
-
-Exit status: 0 success, 1 no deployments in the files, 2 the command failed, or a file could not be read.
-
-Examples:
-  whichrule deployments
-  whichrule deployments --helm charts/shop --values production.yaml
-`
-
 const OPTIONS = {
+  ...formatOption(FORMATS),
+  ...INPUT_OPTIONS,
   ...NAMESPACE_OPTION,
-  ...DEPLOYMENT_OPTIONS,
-  'kubernetes-version': { type: 'string' },
-  format: { type: 'string' },
+  ...VERSION_OPTION,
 } as const
 
-export const deploymentsCommand: Command = {
+export const deploymentsCommand: Command<typeof OPTIONS> = {
   name: 'deployments',
-  summary: 'list the deployments in the files, with their gaps',
-  help: HELP,
+  summary: 'list the charts, overlays and clusters in the files, with their gaps',
+  examples: ['whichrule deployments', 'whichrule deployments --helm charts/shop --values production.yaml'],
+  usage: ['[OPTIONS] [PATH…]'],
+  notes: [
+    'Here, a deployment is not the kind Deployment, but a set of objects that are applied together: by Flux, Argo CD, a kustomization, a chart, or as plain files. A gap is something that is not in the files, or cannot be built.',
+    PATHS_HELP,
+  ],
+  options: OPTIONS,
+  exitStatus: '0 success, 1 no deployments in the files, 2 the command failed, or a file could not be read.',
   run,
 }
 
-async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = parseCliArguments(args, OPTIONS)
+async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
+  const { values: typed, positionals } = withNamedChart(args, terminal)
   const values = expandDeploymentOption(typed, terminal)
-  const format = parseChoiceOption('format', values.format, FORMATS) ?? 'text'
+  const format = values.format ?? 'text'
   const given = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'deployments'),
     namespace: parseNamespaceOption(values.namespace),

@@ -12,76 +12,55 @@ import {
   listMissingSources,
 } from '../../node/download/download.ts'
 import { formatRemoteSource } from '../../node/download/source.ts'
-import { parseCliArguments } from '../arguments.ts'
 import { isTreeBaseline } from '../baseline/baseline.ts'
 import { openTreeBaseline, readBothVersions } from '../baseline/versions.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import type { CliArguments } from '../declaration.ts'
 import {
-  DEPLOYMENT_OPTIONS,
   type DeploymentValues,
   expandDeploymentOption,
   filterGroupsByDeployment,
-  IN_PROCESS_HELP,
   isExternalDeployment,
   pathsOrDefault,
 } from '../deployment.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { type FileGroup, type OpenGroup, openFileGroup, openGroupsAsCluster } from '../group.ts'
-import {
-  NAMESPACE_HELP,
-  NAMESPACE_OPTION,
-  parseNamespaceOption,
-  requireSingleVersion,
-  VERSION_HELP,
-} from '../options.ts'
+import { IN_PROCESS_OPTIONS } from '../input-options.ts'
+import { withNamedChart } from '../named-chart.ts'
+import { NAMESPACE_OPTION, parseNamespaceOption, requireSingleVersion, VERSION_OPTION } from '../options.ts'
 import { BUILDING, runWithProgress } from '../progress.ts'
 import type { Terminal } from '../terminal.ts'
 
-const HELP = `whichrule download: get the remote charts, resources and Git repositories that the deployments lack.
-
-Usage: whichrule download [OPTIONS] [PATH…]
-
-${PATHS_HELP}
-
-Runs your Helm, kubectl and Git, which contact the servers that the files name. The downloads go into a
-cache, which all other commands read offline. WHICHRULE_CACHE sets its folder.
-
-Options:
-  --baseline git:REV|PATH    Also get those of this earlier version, for "whichrule diff".
-                             git:REV... is the merge base of REV and HEAD.
-  --dry-run                  List the addresses, and contact nothing.
-  --update                   Get again what can change: ranges of versions, and URLs without a commit.
-${NAMESPACE_HELP}
-${IN_PROCESS_HELP}
-${VERSION_HELP}
-  --help                     Show this help.
-
-Exit status: 0 success, 2 a download or the command failed, or a file could not be read.
-
-Examples:
-  whichrule download --dry-run
-  whichrule download --baseline git:origin/main...
-`
-
 const OPTIONS = {
+  'dry-run': { description: 'List the addresses, and contact nothing.' },
+  update: { description: 'Download ranges of versions and URLs without a commit again.' },
+  baseline: {
+    value: 'PATH|git:REV',
+    isPath: true,
+    description: 'Also download for this earlier version, for "whichrule diff".',
+  },
+  ...IN_PROCESS_OPTIONS,
   ...NAMESPACE_OPTION,
-  ...DEPLOYMENT_OPTIONS,
-  'kubernetes-version': { type: 'string' },
-  baseline: { type: 'string' },
-  'dry-run': { type: 'boolean' },
-  update: { type: 'boolean' },
+  ...VERSION_OPTION,
 } as const
 
-export const downloadCommand: Command = {
+export const downloadCommand: Command<typeof OPTIONS> = {
   name: 'download',
   summary: 'get remote charts and resources, for the other commands',
-  help: HELP,
+  examples: ['whichrule download --dry-run', 'whichrule download --baseline git:origin/main...'],
+  usage: ['[OPTIONS] [PATH…]'],
+  notes: [
+    'Runs your Helm, kubectl and Git, which contact the servers that the files name. The downloads go into a cache, which all other commands read offline. WHICHRULE_CACHE sets its folder.',
+    PATHS_HELP,
+  ],
+  options: OPTIONS,
+  exitStatus: '0 success, 2 a download or the command failed, or a file could not be read.',
   run,
 }
 
-async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values, positionals: words } = parseCliArguments(args, OPTIONS)
+async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
+  const { values, positionals: words } = withNamedChart(args, terminal)
   if (isExternalDeployment(expandDeploymentOption(values, terminal)))
     throw new CommandError('download cannot use --external or --context.')
   const given = {

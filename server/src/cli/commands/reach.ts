@@ -6,74 +6,57 @@ import { findNearestBy } from '../../kubernetes/nearest.ts'
 import { findSimilarlyNamed } from '../../kubernetes/similar-name.ts'
 import { formatNamespacedName } from '../../objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../../output/connections/formats.ts'
-import { parseCliArguments } from '../arguments.ts'
 import { createPaint } from '../color.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, expandDeploymentOption, pathsOrDefault } from '../deployment.ts'
+import type { CliArguments } from '../declaration.ts'
+import { expandDeploymentOption, pathsOrDefault } from '../deployment.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { formatJsonOutput } from '../formats/json.ts'
 import { reportMissingBases, reportOtherGaps } from '../gaps.ts'
 import { createObjectNamer, describeSearchedInput, openGroupsAsCluster } from '../group.ts'
+import { INPUT_OPTIONS } from '../input-options.ts'
+import { withNamedChart } from '../named-chart.ts'
 import {
   CLUSTER_OPTIONS,
-  GATES_HELP,
-  NAMESPACE_HELP,
-  parseChoiceOption,
+  formatOption,
   parseFeatureGatesOption,
   parseNamespaceOption,
   requireSingleVersion,
-  VERSION_HELP,
 } from '../options.ts'
 import { runWithProgress } from '../progress.ts'
 import type { Terminal } from '../terminal.ts'
 
-const HELP = `whichrule reach: list the allowed connections between workloads, with ports and rules.
-
-Usage: whichrule reach [OPTIONS] [PATH…]
-
-${PATHS_HELP}
-All files are treated as one cluster, with its workloads, namespaces and network policies.
-
-Options:
-  --workload NAME            Only connections of this workload. Use NS/NAME or NS/KIND/NAME if several
-                             have the same name, and 'NS/*' for a whole namespace.
-  --format FORMAT            ${REACH_FORMATS.join(', ')}. Default: text.
-${NAMESPACE_HELP}
-${DEPLOYMENT_HELP}
-${VERSION_HELP}
-${GATES_HELP}
-  --help                     Show this help.
-
-Formats: text lists what is allowed, and for one workload also the rules; markdown is a table (lists for
-one workload, or if the table would be too wide); mermaid and svg are diagrams; json contains everything.
-
-Exit status: 0 success, 1 no pods to list, 2 the command failed, or a file could not be read.
-
-Examples:
-  whichrule reach --workload shop/web manifests
-  whichrule reach --workload 'shop/*' --format svg manifests > shop.svg
-`
-
 const OPTIONS = {
+  ...formatOption(REACH_FORMATS),
+  workload: {
+    value: 'NAME',
+    description:
+      "Only the connections of NAME, NS/NAME or NS/KIND/NAME, with their rules. 'NS/*' is a whole namespace.",
+  },
+  ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
-  ...DEPLOYMENT_OPTIONS,
-  format: { type: 'string' },
-  workload: { type: 'string' },
 } as const
 
-export const reachCommand: Command = {
+export const reachCommand: Command<typeof OPTIONS> = {
   name: 'reach',
   summary: 'list allowed connections between workloads',
-  help: HELP,
+  examples: [
+    'whichrule reach --workload shop/web manifests',
+    "whichrule reach --workload 'shop/*' --format svg manifests > shop.svg",
+  ],
+  usage: ['[OPTIONS] [PATH…]'],
+  notes: ['All files are treated as one cluster. The formats mermaid and svg are diagrams.', PATHS_HELP],
+  options: OPTIONS,
+  exitStatus: '0 success, 1 no pods to list, 2 the command failed, or a file could not be read.',
   run,
 }
 
-async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = parseCliArguments(args, OPTIONS)
+async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
+  const { values: typed, positionals } = withNamedChart(args, terminal)
   const values = expandDeploymentOption(typed, terminal)
   const { workload } = values
-  const format = parseChoiceOption('format', values.format, REACH_FORMATS) ?? 'text'
+  const format = values.format ?? 'text'
   if (workload !== undefined && !/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
     throw new CommandError(`--workload ${workload}: use NAME, NAMESPACE/NAME, NAMESPACE/KIND/NAME or 'NAMESPACE/*'.`)
   }

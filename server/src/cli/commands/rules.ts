@@ -3,32 +3,29 @@ import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { createColumn } from '../../output/columns.ts'
 import { ruleById, ruleIds, rulePages } from '../../rules/index.ts'
 import { presetOfRule, type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
-import { parseCliArguments } from '../arguments.ts'
 import { createPaint, type Paint } from '../color.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import type { CliArguments } from '../declaration.ts'
 import type { Terminal } from '../terminal.ts'
 
-const HELP = `whichrule rules: list the rules, or show one in detail.
+const OPTIONS = {} as const
 
-Usage: whichrule rules            lists all rules with their preset and severity
-       whichrule rules GROUP…     lists the rules of a group or preset, such as audit or security
-       whichrule rules ID…        shows one rule, such as audit/unreachable-rule
-
-Exit status: 0 success, 2 unknown rule.
-`
-
-export const rulesCommand: Command = {
+export const rulesCommand: Command<typeof OPTIONS> = {
   name: 'rules',
   summary: 'list the rules, or show one in detail',
-  help: HELP,
+  examples: ['whichrule rules', 'whichrule rules security', 'whichrule rules audit/unreachable-rule'],
+  usage: ['[GROUP|PRESET|ID]…'],
+  options: OPTIONS,
+  exitStatus: '0 success, 2 unknown rule.',
+  listWords: () => [...ruleIds],
   run,
 }
 
-async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { positionals } = parseCliArguments(args, {})
+async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
+  const { positionals } = args
   const paint = createPaint(terminal.color)
   const parts = positionals.length === 0 ? [list(rulePages, paint)] : positionals.map(word => named(word, paint))
-  await terminal.out(parts.join('\n'))
+  await terminal.out(parts.join('\n'), 'text')
   return 0
 }
 

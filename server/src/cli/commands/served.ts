@@ -4,68 +4,53 @@ import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
 import { createSnapshot } from '../../workspace/snapshot.ts'
 import { wholeFile } from '../../workspace/source-file.ts'
-import { parseCliArguments } from '../arguments.ts'
 import type { Command, ExitStatus } from '../command.ts'
-import {
-  DEPLOYMENT_HELP,
-  DEPLOYMENT_OPTIONS,
-  definesDeployment,
-  expandDeploymentOption,
-  filterGroupsByDeployment,
-  pathsOrDefault,
-} from '../deployment.ts'
+import type { CliArguments } from '../declaration.ts'
+import { definesDeployment, expandDeploymentOption, filterGroupsByDeployment, pathsOrDefault } from '../deployment.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { formatServedYaml } from '../formats/served.ts'
 import { deploymentsOfGroup, reportGaps } from '../gaps.ts'
 import { describeSearchedInput, type FileGroup, openFileGroup, resolveCheckOptions } from '../group.ts'
+import { INPUT_OPTIONS } from '../input-options.ts'
+import { withNamedChart } from '../named-chart.ts'
 import {
   CLUSTER_OPTIONS,
-  GATES_HELP,
-  NAMESPACE_HELP,
+  formatOption,
   parseFeatureGatesOption,
   parseNamespaceOption,
   requireSingleVersion,
-  VERSION_HELP,
 } from '../options.ts'
 import { iterateWithProgress } from '../progress.ts'
 import type { Terminal } from '../terminal.ts'
 
-const HELP = `whichrule served: print objects as the API server stores them.
+const OPTIONS = {
+  ...formatOption(['yaml']),
+  ...INPUT_OPTIONS,
+  ...CLUSTER_OPTIONS,
+} as const
 
-Usage: whichrule served [OPTIONS] [PATH…]
-
-${PATHS_HELP}
-
-Prints the network policies, roles, bindings, ServiceAccounts and CSIDrivers in the files as YAML, with
-defaults and without unknown fields. A comment explains each difference. Fields that only the API server
-sets, such as uid, are left out. With the options of a deployment, all objects that it builds are printed.
-
-Options:
-${NAMESPACE_HELP}
-${DEPLOYMENT_HELP}
-${VERSION_HELP}
-${GATES_HELP}
-  --help                     Show this help.
-
-Exit status: 0 success, 1 an object is rejected or depends on a template, or there are no such objects,
-2 the command failed, or a file could not be read.
-
-Examples:
-  whichrule served network-policy.yaml
-  whichrule served --helm charts/shop --set web.replicas=2
-  kubectl create role reader --verb get --resource pods --dry-run=client -o yaml | whichrule served -
-`
-
-export const servedCommand: Command = {
+export const servedCommand: Command<typeof OPTIONS> = {
   name: 'served',
   summary: 'print objects as the API server stores them',
-  help: HELP,
+  examples: [
+    'whichrule served network-policy.yaml',
+    'whichrule served --helm charts/shop --set web.replicas=2',
+    'kubectl create role reader --verb get --resource pods --dry-run=client -o yaml | whichrule served -',
+  ],
+  usage: ['[OPTIONS] [PATH…]'],
+  notes: [
+    'Prints network policies, roles, bindings, ServiceAccounts and CSIDrivers with defaults and without unknown fields. A comment explains each difference. With -k, --helm or --deployment, all built objects are printed.',
+    PATHS_HELP,
+  ],
+  options: OPTIONS,
+  exitStatus:
+    '0 success, 1 an object is rejected or depends on a template, or there are no such objects, 2 the command failed, or a file could not be read.',
   run,
 }
 
-async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = parseCliArguments(args, { ...CLUSTER_OPTIONS, ...DEPLOYMENT_OPTIONS })
+async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
+  const { values: typed, positionals } = withNamedChart(args, terminal)
   const values = expandDeploymentOption(typed, terminal)
   const given = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'served'),

@@ -1,0 +1,30 @@
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { CommandError } from '../command.ts'
+import { GitError, runGitReadOnly } from '../git.ts'
+
+/** Takes the baseline from the first argument, if that is a revision as for "git diff". A file of that name wins. */
+export function splitRevisionArgument(words: string[], cwd: string): { baseline?: string; words: string[] } {
+  const [first, ...paths] = words
+  if (first === undefined || existsSync(resolve(cwd, first))) return { words }
+  const [, from, dots, to = ''] = /^(.*?[^./])(\.\.\.?)([^./].*)?$/.exec(first) ?? []
+  if (from === undefined) return isRevision(first, cwd) ? { baseline: `git:${first}`, words: paths } : { words }
+  const revision = dots === '...' ? `${from}...` : from
+  if (to === '' || to === 'HEAD') return { baseline: `git:${revision}`, words: paths }
+  throw new CommandError(
+    `diff compares a revision with the work tree. Check out ${to}, and run:`,
+    `  whichrule diff ${revision}`,
+  )
+}
+
+/** Asks Git, because a path that does not exist can also be a deleted file. */
+function isRevision(word: string, cwd: string): boolean {
+  if (/^HEAD$|[~^]\d*$/.test(word)) return true
+  try {
+    runGitReadOnly(['rev-parse', '--verify', '--quiet', '--end-of-options', `${word}^{commit}`], cwd)
+    return true
+  } catch (error) {
+    if (error instanceof GitError || error instanceof CommandError) return false
+    throw error
+  }
+}

@@ -1,0 +1,71 @@
+/** The commands about the program itself. */
+
+import { listOr } from '../../base/wording.ts'
+import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import { COMPLETION_SCRIPTS } from '../completion.ts'
+import { formatCommandHelp, formatOverview } from '../help.ts'
+import { createSuggestion, guessCommand } from '../near-misses.ts'
+import type { Terminal } from '../terminal.ts'
+import { VERSION } from '../version.ts'
+
+type ListCommands = () => readonly Command[]
+
+const SHELLS = [...COMPLETION_SCRIPTS.keys()]
+
+export const createCompletionCommand = (listCommands: ListCommands): Command => ({
+  name: 'completion',
+  summary: `print the completion script for ${listOr(SHELLS)}`,
+  examples: [
+    'eval "$(whichrule completion bash)"',
+    'source <(whichrule completion zsh)',
+    'whichrule completion fish | source',
+  ],
+  usage: [SHELLS.join('|')],
+  notes: ['To keep it, add that line to ~/.bashrc, to ~/.zshrc after compinit, or to ~/.config/fish/config.fish.'],
+  options: {},
+  exitStatus: '0 success, 2 unknown shell.',
+  listWords: () => SHELLS,
+  run({ positionals: [shell = ''] }, terminal) {
+    const formatScript = COMPLETION_SCRIPTS.get(shell)
+    if (!formatScript) throw new CommandError(`completion needs a shell: ${listOr(SHELLS)}.`)
+    return print(formatScript(listCommands()), terminal)
+  },
+})
+
+export const createHelpCommand = (listCommands: ListCommands): Command => ({
+  name: 'help',
+  summary: 'show the examples and options of a command',
+  examples: ['whichrule help explain'],
+  usage: ['[COMMAND]'],
+  options: {},
+  exitStatus: '0 success, 2 unknown command.',
+  listWords: () => listCommands().map(({ name }) => name),
+  run({ positionals: [word] }, terminal) {
+    const commands = listCommands()
+    if (word === undefined) return print(formatOverview(commands, terminal.width), terminal)
+    const command = commands.find(({ name }) => name === word)
+    if (command) return print(formatCommandHelp(command, terminal.width), terminal)
+    const [guess = ''] =
+      guessCommand(
+        [word],
+        commands.map(({ name }) => name),
+        terminal.cwd,
+      ) ?? []
+    throw createSuggestion(`unknown command ${word}.`, `whichrule help ${guess}`)
+  },
+})
+
+export const versionCommand: Command = {
+  name: 'version',
+  summary: 'print the version',
+  examples: ['whichrule version'],
+  usage: [''],
+  options: {},
+  exitStatus: '0.',
+  run: (_, terminal) => print(`${VERSION}\n`, terminal),
+}
+
+async function print(text: string, terminal: Terminal): Promise<ExitStatus> {
+  await terminal.out(text)
+  return 0
+}
