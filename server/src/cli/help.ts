@@ -1,7 +1,7 @@
 import { listOr, wrapWords } from '../base/wording.ts'
 import { createColumn } from '../output/columns.ts'
 import type { Command } from './command.ts'
-import { listSpellings, type Option } from './declaration.ts'
+import { HELP_OPTION, listSpellings, type Option } from './declaration.ts'
 import { VERSION } from './version.ts'
 import { wrapToWidth } from './wrap.ts'
 
@@ -17,7 +17,7 @@ const EXAMPLES = [
 ]
 
 /** The output of `whichrule --help`. */
-export function formatOverview(commands: readonly Command[], width = WIDEST): string {
+export function formatProgramHelp(commands: readonly Command[], width = WIDEST): string {
   return joinSections([
     wrapToWidth(
       `whichrule ${VERSION}: find mistakes in Kubernetes policies, and see which rule matches a request.`,
@@ -48,7 +48,7 @@ export function formatCommandHelp(command: Command, columns = WIDEST): string {
       usage.map(line => `whichrule ${name} ${line}`.trimEnd()),
     ),
     ...notes.map(note => wrapToWidth(note, width)),
-    formatTable('Options', Object.entries(options).map(describeOption), width),
+    formatTable('Options', Object.entries({ ...options, ...HELP_OPTION }).map(describeOption), width),
     wrapToWidth(`Exit status: ${exitStatus}`, width),
   ])
 }

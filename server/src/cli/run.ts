@@ -13,7 +13,7 @@ import { permissionsCommand } from './commands/permissions.ts'
 import { reachCommand } from './commands/reach.ts'
 import { rulesCommand } from './commands/rules.ts'
 import { servedCommand } from './commands/served.ts'
-import { formatCommandHelp, formatOverview } from './help.ts'
+import { formatCommandHelp, formatProgramHelp } from './help.ts'
 import { createSuggestion, findMistake, formatWithDownload, guessCommand, isUrl } from './near-misses.ts'
 import { extractRequest, joinKubectlCommand } from './request-arguments.ts'
 import type { Terminal } from './terminal.ts'
@@ -58,7 +58,7 @@ export async function runCli(args: string[], terminal: Terminal): Promise<ExitSt
 }
 
 async function dispatch([word, ...rest]: string[], terminal: Terminal): Promise<ExitStatus> {
-  if (word === undefined) throw new CommandError('no command given.', `\n${formatOverview(COMMANDS)}`)
+  if (word === undefined) throw new CommandError('no command given.', `\n${formatProgramHelp(COMMANDS)}`)
   const command = findCommand(COMMAND_OPTIONS.get(word) ?? word)
   if (!command) throw describeUnknownCommand(word, rest, terminal.cwd)
   if (beforeDashes(rest).some(isHelp)) {

@@ -3,7 +3,7 @@
 import { listOr } from '../../base/wording.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import { COMPLETION_SCRIPTS } from '../completion.ts'
-import { formatCommandHelp, formatOverview } from '../help.ts'
+import { formatCommandHelp, formatProgramHelp } from '../help.ts'
 import { createSuggestion, guessCommand } from '../near-misses.ts'
 import type { Terminal } from '../terminal.ts'
 import { VERSION } from '../version.ts'
@@ -42,7 +42,7 @@ export const createHelpCommand = (listCommands: ListCommands): Command => ({
   listWords: () => listCommands().map(({ name }) => name),
   run({ positionals: [word] }, terminal) {
     const commands = listCommands()
-    if (word === undefined) return print(formatOverview(commands, terminal.width), terminal)
+    if (word === undefined) return print(formatProgramHelp(commands, terminal.width), terminal)
     const command = commands.find(({ name }) => name === word)
     if (command) return print(formatCommandHelp(command, terminal.width), terminal)
     const [guess = ''] =

@@ -4,7 +4,7 @@ import { isGoFile } from '../../base/file-names.ts'
 import { listOr } from '../../base/wording.ts'
 import { isRootCause } from '../../features/fix/fix-rounds.ts'
 import { fixTexts } from '../../features/fix/fix-texts.ts'
-import { formatMinor, NEWEST } from '../../kubernetes/version.ts'
+import { formatMinor, KNOWN_VERSIONS, NEWEST } from '../../kubernetes/version.ts'
 import { runUninterrupted } from '../../node/files/uninterrupted.ts'
 import { PRESETS } from '../../rules/presets.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
@@ -52,7 +52,7 @@ import { type TextFile, writeTextFile } from '../text-file.ts'
 
 const OPTIONS = {
   ...formatOption(CHECK_FORMATS),
-  preset: { choices: PRESETS, multiple: true, description: 'More rules, for risky settings or text without effect.' },
+  preset: { value: 'NAME', choices: PRESETS, multiple: true, description: 'More rules.' },
   severity: {
     value: 'LEVEL',
     choices: SEVERITIES,
@@ -65,13 +65,13 @@ const OPTIONS = {
   'fail-on': {
     value: 'LEVEL',
     choices: FAIL_ON,
-    description: 'Exit with 1 for a problem of at least this severity. Default: error.',
+    description: 'Exit with 1 from this severity on, by default error.',
   },
   exclude: {
     value: 'GLOB',
     multiple: true,
     isPath: true,
-    description: 'Skip matching files and folders, like "ignore" in .whichrule.yaml.',
+    description: 'Skip matching files and folders.',
   },
   baseline: {
     value: 'PATH|git:REV',
@@ -81,6 +81,10 @@ const OPTIONS = {
   'read-as': { choices: ['audit-policy'], description: 'Read each file as kube-apiserver reads --audit-policy-file.' },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
+  'kubernetes-version': {
+    value: 'V',
+    description: `${KNOWN_VERSIONS}, or a range such as 1.33-1.36. Default: the configured one, or the newest.`,
+  },
   ...BUCKET_OPTIONS,
 } as const
 
@@ -94,10 +98,7 @@ export const checkCommand: Command<typeof OPTIONS> = {
     'helm template . | whichrule check -',
   ],
   usage: ['[OPTIONS] [PATH…]'],
-  notes: [
-    PATHS_HELP,
-    'Options override the nearest .whichrule.yaml. --kubernetes-version can be a range, such as 1.33-1.36. The comment "# whichrule-disable-next-line RULE -- why" disables a rule.',
-  ],
+  notes: [PATHS_HELP],
   options: OPTIONS,
   exitStatus:
     '0 no errors, 1 at least one error (see --fail-on), 2 the command failed, or a file could not be read or written.',
