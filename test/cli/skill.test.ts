@@ -50,7 +50,7 @@ test('each command of the skill does what the skill says', () => {
 
 test('the options that the text of the skill names exist', () => {
   const help = createRepository()('whichrule allow --help; whichrule permissions --help; whichrule diff --help').stdout
-  for (const option of new Set(skill.match(/--[a-z][a-z-]+/g))) assert.ok(help.includes(`${option} `), option)
+  for (const option of new Set(skill.match(/--[a-z][a-z-]+/g))) assert.match(help, new RegExp(`${option}[ ,]`))
 })
 
 test('the skill has the name of its folder and a description, without which agents do not load it', () =>
