@@ -39,11 +39,20 @@ interface OptionHabit {
 const OPTION_HABITS: readonly OptionHabit[] = [
   { typed: ['-R', '-r', '--recursive'], meant: [], reason: 'Folders are always read recursively.' },
   { typed: ['-q', '--quiet'], meant: ['--severity', 'error'] },
-  { typed: ['-q', '--quiet'], meant: [], reason: 'For only the exit status, redirect the output.' },
+  { typed: ['-q', '--quiet'], meant: [], reason: 'Unlike in kubectl, the exit status does not tell a denial.' },
+  { typed: ['--diff'], meant: ['--dry-run'] },
   { typed: ['--dry-run'], meant: [], reason: 'Only "check --fix" and "allow --write" change your files.' },
   { typed: ['-A', '--all-namespaces', '--all'], meant: [], reason: 'All namespaces are always read.' },
   { typed: ['--context', '--external'], reason: 'This command only reads files. Save the objects to a file first.' },
-  { typed: ['--list'], meant: [] },
+  { typed: ['--list', '--short', '--client', '--stat', '--summary'], meant: [] },
+  { typed: ['--no-color', '--no-colors'], meant: [], reason: 'A pipe gets no colors, and NO_COLOR=1 disables them.' },
+  { typed: ['--exit-code'], meant: [], reason: '"diff" exits with 1 for any change, unless --fail-on is given.' },
+  { typed: ['--exit-zero', '--no-fail', '--soft-fail'], meant: ['--fail-on', 'never'] },
+  { typed: ['-C', '--dir', '--path'], meant: ['--filename'] },
+  {
+    typed: ['--from', '--to', '--port', '--src', '--dst'],
+    reason: "Give a connection in quotes: whichrule explain 'shop/web -> shop/db 5432'",
+  },
   { typed: ['--as'], meant: ['--read-as'] },
   { typed: ['--user', '--serviceaccount'], meant: ['--as'] },
   { typed: ['--group'], meant: ['--as-group'] },
@@ -63,6 +72,8 @@ const CHOICE_HABITS: ReadonlyMap<string, string> = new Map([
   ['yaml', 'json'],
   ['wide', 'text'],
   ['table', 'text'],
+  ['patch', 'text'],
+  ['diff', 'text'],
   ['md', 'markdown'],
 ])
 

@@ -11,6 +11,7 @@ import { readFilesToCheck } from './files-to-check.ts'
 import { reportMissingBases } from './gaps.ts'
 import { openFileGroup, openGroupsAsCluster } from './group.ts'
 import { INPUT_OPTIONS } from './input-options.ts'
+import { withNamedChart } from './named-chart.ts'
 import {
   BUCKET_OPTIONS,
   CLUSTER_OPTIONS,
@@ -44,11 +45,8 @@ export const QUESTION_OPTIONS = {
 type Arguments = CliArguments<typeof QUESTION_OPTIONS>
 
 /** The requests, and everything in the files that can answer them: by configuration (`chosen`), and as one cluster. */
-export async function openQuestions(
-  command: string,
-  { values: typed, positionals: paths }: Arguments,
-  terminal: Terminal,
-) {
+export async function openQuestions(command: string, args: Arguments, terminal: Terminal) {
+  const { values: typed, positionals: paths } = withNamedChart(args, terminal)
   const named = expandDeploymentOption(typed, terminal)
   const { requests } = named
   const request = (named.request ?? []).map(text => withRequestFlags(text, named))

@@ -80,6 +80,13 @@ const MEANT = {
   'diff main..topic': 'whichrule diff main',
   'explain auth can-i get pods': 'whichrule explain get pods',
   'check -format json': 'whichrule check --format json',
+  'check --fix --diff --no-color --exit-zero': 'whichrule check --fix --dry-run --fail-on never',
+  'diff --stat --exit-code': 'whichrule diff',
+  'allow get pods -o patch': 'whichrule allow get pods -o text',
+  '-C web deployments': 'whichrule deployments --filename web',
+  'version --short': 'whichrule version',
+  'reach cart': 'whichrule reach --workload cart',
+  'reach cart db': "whichrule explain 'cart -> db'",
   'help lint': 'whichrule help check',
 }
 
@@ -109,4 +116,16 @@ test('diff takes a revision as git diff does', async () => {
   for (const revision of ['main', 'HEAD~1', 'main...HEAD', 'main..HEAD', 'main...'])
     assert.match((await runIn(cwd, ['diff', revision, 'roles.yaml'])).stdout, /delete/, revision)
   assert.match((await runIn(cwd, ['diff', 'topic'])).stdout, /No change/)
+  assert.match((await runIn(cwd, ['diff', 'topic', 'main'])).stderr, /Check out main/)
+})
+
+test('-f after a chart gives values, as for Helm', async () => {
+  const chart = {
+    'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+    'chart/values.yaml': 'verb: get\n',
+    'chart/templates/role.yaml': role('{{ .Values.verb }}'),
+    'prod.yaml': 'verb: delete\n',
+  }
+  const { stdout } = await runWith(chart, 'explain delete pods -n shop --as alice -f chart -f prod.yaml')
+  assert.match(stdout, /Allowed/)
 })

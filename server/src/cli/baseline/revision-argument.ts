@@ -8,8 +8,15 @@ export function splitRevisionArgument(words: string[], cwd: string): { baseline?
   const [first, ...paths] = words
   if (first === undefined || existsSync(resolve(cwd, first))) return { words }
   const [, from, dots, to = ''] = /^(.*?[^./])(\.\.\.?)([^./].*)?$/.exec(first) ?? []
-  if (from === undefined) return isRevision(first, cwd) ? { baseline: `git:${first}`, words: paths } : { words }
-  const revision = dots === '...' ? `${from}...` : from
+  if (from !== undefined) return compareRevisions(dots === '...' ? `${from}...` : from, to, paths)
+  if (!isRevision(first, cwd)) return { words }
+  const [second, ...rest] = paths
+  const isSecondRevision = second !== undefined && !existsSync(resolve(cwd, second)) && isRevision(second, cwd)
+  return isSecondRevision ? compareRevisions(first, second, rest) : compareRevisions(first, '', paths)
+}
+
+/** The newer version is always the work tree, so `to` can only be HEAD or empty. */
+function compareRevisions(revision: string, to: string, paths: string[]): { baseline: string; words: string[] } {
   if (to === '' || to === 'HEAD') return { baseline: `git:${revision}`, words: paths }
   throw new CommandError(
     `diff compares a revision with the work tree. Check out ${to}, and run:`,

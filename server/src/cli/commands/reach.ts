@@ -1,11 +1,15 @@
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { joinShortList } from '../../analyzers/quoting.ts'
 import type { Reach } from '../../api/reach.ts'
 import { listConnections, listWorkloads, READABLE } from '../../features/query/reach.ts'
 import { parseScope } from '../../features/query/reach-scope.ts'
+import { isDns1123Label } from '../../kubernetes/names.ts'
 import { findNearestBy } from '../../kubernetes/nearest.ts'
 import { findSimilarlyNamed } from '../../kubernetes/similar-name.ts'
 import { formatNamespacedName } from '../../objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../../output/connections/formats.ts'
+import { formatCommandLine } from '../arguments.ts'
 import { createPaint } from '../color.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
@@ -17,6 +21,7 @@ import { reportMissingBases, reportOtherGaps } from '../gaps.ts'
 import { createObjectNamer, describeSearchedInput, openGroupsAsCluster } from '../group.ts'
 import { INPUT_OPTIONS } from '../input-options.ts'
 import { withNamedChart } from '../named-chart.ts'
+import { createSuggestion } from '../near-misses.ts'
 import {
   CLUSTER_OPTIONS,
   formatOption,
@@ -54,6 +59,7 @@ export const reachCommand: Command<typeof OPTIONS> = {
 
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { values: typed, positionals } = withNamedChart(args, terminal)
+  rejectWorkloadsAsPaths(positionals, terminal.cwd)
   const values = expandDeploymentOption(typed, terminal)
   const { workload } = values
   const format = values.format ?? 'text'
@@ -93,6 +99,15 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     format,
   )
   return 0
+}
+
+/** "reach web" and "reach web db" name workloads, unless files have these names. */
+function rejectWorkloadsAsPaths(words: readonly string[], cwd: string): void {
+  const [from, to, ...others] = words
+  const isName = (word: string) => isDns1123Label(word) && !existsSync(resolve(cwd, word))
+  if (from === undefined || others.length > 0 || !words.every(isName)) return
+  const meant = to === undefined ? ['reach', '--workload', from] : ['explain', `${from} -> ${to}`]
+  throw createSuggestion(`${from}: no such file or folder.`, formatCommandLine(meant))
 }
 
 /** An unknown name is more likely a typo than a request for an empty answer. */
