@@ -7,6 +7,7 @@ import { root } from './scripts/paths.ts'
 import { newestVersion, oldestVersion } from './scripts/vscode/versions.ts'
 import { FIXED_AMOUNT, THOROUGH_AMOUNT } from './test/setup/amounts.ts'
 import { COMPILED_FILE, useCompiledEngine } from './test/setup/compiled-engine.ts'
+import { UNSUPPORTED_TESTS } from './test/setup/posix-tests.ts'
 
 /** They take long and rarely fail. */
 const SLOW = [
@@ -30,7 +31,7 @@ const RANDOM = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf
 const BUILT = ['test/cli/*.test.ts', 'test/lsp/{process,worker}.test.ts', 'test/unit/client/package.test.ts']
 
 /** Of these, `npm test` only runs those that show that the programs start, read their input and set their status. */
-const STARTS = ['test/cli/{process,start}.test.ts', 'test/lsp/worker.test.ts', 'test/unit/client/package.test.ts']
+const STARTS = ['test/cli/{process,start,tour}.test.ts', 'test/lsp/worker.test.ts', 'test/unit/client/package.test.ts']
 
 const SHORT_RUN_IN_VSCODE = 'test/editor/kinds.test.ts'
 
@@ -51,9 +52,10 @@ const project = (name: string, options: TestProjectInlineConfiguration['test']):
     testTimeout: 600_000,
     hookTimeout: 600_000,
     setupFiles: ['test/setup/seed.ts'],
-    // Commands that run in the process must not see the developer's settings of Git.
+    // Commands that run in the process must not see the developer's settings of Git. Git for Windows also knows /dev/null.
     env: { GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' },
     ...options,
+    exclude: [...UNSUPPORTED_TESTS, ...(options?.exclude ?? [])],
     provide: { ...FIXED_AMOUNT, vscodeVersion: newestVersion, ...options?.provide },
   },
 })

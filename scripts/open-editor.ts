@@ -1,46 +1,54 @@
 /**
- * Opens a folder in VS Code with the extension: `tsx scripts/open-editor.ts FILE.vsix FOLDER FILE`. Uses the VS Code or
- * VSCodium on PATH. If there is none, or it fails, uses VS Code's server in a browser tab.
+ * Opens a folder in VS Code with the extension: `tsx scripts/open-editor.ts FILE.vsix FOLDER`. Uses the installed VS Code or
+ * VSCodium with a separate profile. If there is none, or it fails, uses VS Code's server in a browser tab.
  */
-import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync } from 'node:fs'
-import { delimiter, resolve } from 'node:path'
+import { spawn, spawnSync } from 'node:child_process'
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { executablesNamed, pathFolders, quoteOnWindows } from './install/executables.ts'
 import { cache } from './paths.ts'
 import { installServer, linkRipgrep } from './vscode/install.ts'
 import { installExtension, startServer } from './vscode/server.ts'
-import { type Version, versions } from './vscode/versions.ts'
+import { newestVersion, oldestVersion, versions } from './vscode/versions.ts'
+import { workbenchUrl } from './vscode/workbench-url.ts'
 
-const [vsix = '', folder = '', file = ''] = process.argv.slice(2)
+/** On macOS, `code` is not on PATH by default. */
+const MAC_FOLDERS = ['Visual Studio Code', 'VSCodium'].map(app => `/Applications/${app}.app/Contents/Resources/app/bin`)
 
-if (!['code', 'codium'].some(openDesktop)) await openInBrowser()
+const [vsix = '', folder = ''] = process.argv.slice(2)
+const { platform, env } = process
+const hasDisplay = platform !== 'linux' || Boolean(env.DISPLAY || env.WAYLAND_DISPLAY)
+
+if (!findDesktopEditors().some(openDesktop)) await openInBrowser().catch(reportFailure)
+
+/** In WSL and in a remote terminal of VS Code, `code` ignores the profile options and would change the user's extensions. */
+function findDesktopEditors(): string[] {
+  if (!hasDisplay || env.WSL_DISTRO_NAME || env.VSCODE_IPC_HOOK_CLI) return []
+  return executablesNamed(['code', 'codium'], [...pathFolders(), ...MAC_FOLDERS])
+}
 
 function openDesktop(editor: string): boolean {
-  const said = (args: string[]) => {
-    const { status } = spawnSync(editor, args, { stdio: 'ignore', shell: process.platform === 'win32' })
-    return status === 0
+  const profile = ['--user-data-dir', join(cache, 'profile'), '--extensions-dir', join(cache, 'profile', 'extensions')]
+  const succeeds = (...args: string[]) => {
+    const options = { stdio: 'ignore', shell: platform === 'win32' } as const
+    return spawnSync(quoteOnWindows(editor), [...profile, ...args].map(quoteOnWindows), options).status === 0
   }
-  if (!said(['--version'])) return false
-  console.log(`Opening ${folder} in ${editor}, with the extension installed.`)
-  return said(['--install-extension', vsix, '--force']) && said([folder, '--goto', `${folder}/${file}`])
+  if (!succeeds('--install-extension', vsix, '--force') || !succeeds('--skip-welcome', folder)) return false
+  console.log('Opened the examples in VS Code, with a separate profile in .cache/profile.')
+  return true
 }
 
 async function openInBrowser(): Promise<void> {
-  // The version that runs on the current Node, otherwise the newest with its own Node.
-  const version: Version = process.versions.node.startsWith('20.') ? '1.100' : '1.139'
-  console.log(
-    `No VS Code on PATH. Opening VS Code ${version} in the browser; the first download takes a minute or two.`,
-  )
-  const server = await installServer(version)
-  if (!versions[version].ripgrep) {
-    const ripgrep = process.env.PATH?.split(delimiter)
-      .map(path => resolve(path, 'rg'))
-      .find(existsSync)
-    if (ripgrep) await linkRipgrep(server, ripgrep)
-    else console.log('To find files with Ctrl+P in this VS Code, install ripgrep or use Node 22 or later.')
-  }
-  const data = `${cache}/start`
+  // Prefer a version that runs on the current Node, so that no other Node is downloaded.
+  const version =
+    Number.parseInt(process.versions.node, 10) < versions[newestVersion].node ? oldestVersion : newestVersion
+  console.log(`Starting VS Code ${version} for the browser. The first download takes a minute or two. Ctrl-C stops it.`)
+  const installation = await installServer(version)
+  const [ripgrep] = executablesNamed(['rg'], pathFolders())
+  if (ripgrep && !versions[version].ripgrep) await linkRipgrep(installation, ripgrep)
+  const data = join(cache, 'start')
   mkdirSync(data, { recursive: true })
-  await installExtension(server, vsix, data)
+  await installExtension(installation, vsix, data)
   const settings = {
     'files.autoSave': 'off',
     'workbench.startupEditor': 'none',
@@ -48,19 +56,26 @@ async function openInBrowser(): Promise<void> {
     // The examples are inside the clone, which Git would ask about first.
     'git.openRepositoryInParentFolders': 'always',
   }
-  const { authority } = await startServer(server, { data, log: `${data}/server.log`, settings })
+  const server = await startServer(installation, { data, log: join(data, 'server.log'), settings })
   // Ctrl-C is the usual end, not a failure.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(0))
-  const payload = JSON.stringify([['openFile', `vscode-remote://${authority}${folder}/${file}`]])
-  const address = `http://${authority}/?${new URLSearchParams({ folder, payload })}`
-  console.log(`\nVS Code with Whichrule: ${address}\nPress Ctrl-C to stop.`)
-  openTab(address)
+  const address = workbenchUrl(server, { folder })
+  console.log(address)
+  if (hasDisplay) openTab(address)
 }
 
-/** Opens the browser on a desktop. The address is printed in any case. */
 function openTab(address: string): void {
-  const { platform, env } = process
-  if (platform === 'darwin') spawnSync('open', [address])
-  else if (platform === 'win32') spawnSync('explorer', [address])
-  else if (env.DISPLAY || env.WAYLAND_DISPLAY) spawnSync('xdg-open', [address], { stdio: 'ignore' })
+  const openers: Partial<Record<NodeJS.Platform, string[]>> = {
+    darwin: ['open'],
+    win32: ['rundll32', 'url.dll,FileProtocolHandler'],
+  }
+  const [program = 'xdg-open', ...args] = openers[platform] ?? []
+  spawn(program, [...args, address], { stdio: 'ignore', detached: true })
+    .on('error', () => console.log('Open this address in your browser.'))
+    .unref()
+}
+
+function reportFailure(error: Error): void {
+  console.error(`${error.message}\nNo editor could be started. To use your own VS Code, install ${vsix} in it.`)
+  process.exitCode = 1
 }

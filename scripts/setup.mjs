@@ -18,8 +18,13 @@ export function run(command, args, options = {}) {
   if (status !== 0) process.exit(status ?? 1)
 }
 
+/** On Windows, npm is a batch file, which only a shell can start. */
+export const runNpm = (args, options) => run(`npm ${args}`, [], { shell: true, ...options })
+
 export function install() {
   const marker = `${root}/node_modules/.package-lock.json`
   const fresh = existsSync(marker) && statSync(marker).mtimeMs >= statSync(`${root}/package-lock.json`).mtimeMs
-  if (!fresh) run('npm', ['ci', '--no-audit', '--no-fund'])
+  if (fresh) return
+  console.log('Installing packages...')
+  runNpm('ci --no-audit --no-fund --no-update-notifier --loglevel=error', { stdio: ['ignore', 'ignore', 'inherit'] })
 }

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
-import type { Socket } from 'node:net'
+import { fileURLToPath } from 'node:url'
 
 /** A server that cannot outlive this process. */
 export interface TiedProcess {
@@ -11,13 +11,7 @@ export interface TiedProcess {
   kill(): Promise<void>
 }
 
-/**
- * The shell waits in the background for the end of a pipe, and then kills its process group. The system closes the pipe
- * however this process ends, so this also works after SIGKILL, which no exit handler sees.
- */
-const TIED = `scratch=$1; shift
-{ read -r _ <&3; kill -s KILL $$ 2>/dev/null; [ -z "$scratch" ] || rm -rf "$scratch"; kill -s KILL 0; } &
-exec "$@" 3<&-`
+const WATCHER = fileURLToPath(new URL('tied-watcher.mjs', import.meta.url))
 
 export interface TiedOptions {
   /** The file for the program's output. */
@@ -28,24 +22,32 @@ export interface TiedOptions {
   readonly scratch?: string
 }
 
-/** Starts a program in its own process group. */
+/**
+ * Starts a program, and a watcher that kills it when a pipe from this process closes. The system closes the pipe however
+ * this process ends, so this also works after SIGKILL, which no exit handler sees.
+ */
 export function spawnTied(
   program: string,
   args: readonly string[],
   { log, env, cwd, scratch = '' }: TiedOptions,
 ): TiedProcess {
   const output = openSync(log, 'w')
-  const child = spawn('/bin/sh', ['-c', TIED, 'sh', scratch, program, ...args], {
-    stdio: ['ignore', output, output, 'pipe'],
-    detached: true,
+  const child = spawn(program, args, {
+    stdio: ['ignore', output, output],
+    // The watcher kills this process group. Windows has none, and would open a console window.
+    detached: process.platform !== 'win32',
     cwd,
     env: { ...process.env, ...env },
   })
   closeSync(output)
-  const closePipe = () => void (child.stdio[3] as Socket).on('error', () => {}).end()
+  if (child.pid === undefined) throw new Error(`${program} could not be started.`)
+  const watcher = spawn(process.execPath, [WATCHER, String(child.pid), scratch], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  })
+  const closePipe = () => void watcher.stdin.destroy()
   child.once('exit', closePipe)
-  // The shell keeps its end of the pipe until it has cleaned up.
-  const ended = once(child, 'close')
+  const ended = Promise.all([once(child, 'close'), once(watcher, 'close')])
   return {
     child,
     hasEnded: () => child.exitCode !== null || child.signalCode !== null,

@@ -1,43 +1,22 @@
-/**
- * Sets everything up and runs Whichrule on examples/: on the command line, then in VS Code (unless --no-editor is set).
- */
-import { spawn, spawnSync } from 'node:child_process'
+/** Sets everything up and shows Whichrule on an example: on the command line, then in VS Code (unless --no-editor is set). */
+import { spawn } from 'node:child_process'
+import { basename, join } from 'node:path'
 import { install, root, run } from './setup.mjs'
-
-/** The file that the editor opens. */
-const FIRST = 'audit-policies/documentation-policy.yaml'
+import { EXAMPLE, showTour } from './tour.mjs'
 
 install()
 run(process.execPath, ['esbuild.mjs'])
+showTour()
 
-const requests = ['get secrets db -n shop --as alice', 'kubectl exec web-0 -n shop', 'GET /healthz']
-const connections = ['payments/cashier -> stock/shelves 8080', 'monitoring/prometheus-0 -> stall/counter 9090']
-const writes = ['ines', 'system:serviceaccount:edge:k8s-service'].map(
-  user => `update mwan3rules.batch.sdewan.akraino.org node-ports -n edge --as ${user}`,
-)
-
-say('check', 'examples')
-for (const request of requests)
-  say('explain', '--request', request, 'examples/audit-policies/documentation-policy.yaml')
-for (const connection of connections) say('explain', '--request', connection, 'examples/network-policies')
-for (const write of writes) say('explain', '--request', write, 'examples/rbac')
-
-// Imported late, because the package may just have been installed.
+// Imported late, because its packages may just have been installed.
 const { packageExtension } = await import('./package.mjs')
 const vsix = packageExtension()
-console.log(`\nThe extension is packaged: ${vsix}`)
-if (!process.argv.includes('--no-editor')) openEditor(vsix)
-
-/** Runs the command line as a user would type it. `check` finds mistakes in the examples, so its status is 1. */
-function say(...args) {
-  console.log(`\n$ whichrule ${args.map(arg => (/[^\w./-]/.test(arg) ? `'${arg}'` : arg)).join(' ')}`)
-  const { status } = spawnSync(process.execPath, ['server/bin/whichrule.mjs', ...args], { cwd: root, stdio: 'inherit' })
-  if (status === null || status > 1) process.exit(status ?? 1)
-}
+if (process.argv.includes('--no-editor')) console.log(`          code --install-extension ${basename(vsix)}`)
+else openEditor(vsix)
 
 /** Ends with the editor's process. Ctrl-C reaches both, and this process waits until the editor has cleaned up. */
 function openEditor(vsix) {
-  const args = ['--import', 'tsx', 'scripts/open-editor.ts', vsix, `${root}examples`, FIRST]
+  const args = ['--import', 'tsx', 'scripts/open-editor.ts', vsix, join(root, EXAMPLE)]
   const editor = spawn(process.execPath, args, { cwd: root, stdio: 'inherit' })
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => editor.kill(signal))
   editor.on('exit', status => process.exit(status ?? 1))

@@ -4,12 +4,13 @@ on:
 permissions:
   contents: read
 jobs:
-  # The test suites need Linux. This job builds the packages and uses the installed command.
-  packages:
+  # Runs the two commands of the README as an ordinary user, then uses the installed command.
+  setup:
     strategy:
       fail-fast: false
       matrix:
         include:
+          - { system: ubuntu-latest, node: 24 }
           - { system: windows-latest, node: 22 }
           - { system: macos-latest, node: 24 }
     runs-on: ${{ matrix.system }}
@@ -18,11 +19,16 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
           node-version: ${{ matrix.node }}
-      - run: npm ci
-      - run: npm run build
+          package-manager-cache: false
+      - run: npm start -- --no-editor
+      - run: npm test
+        env:
+          WHICHRULE_TEST_EDITOR: required
       - run: npm run package
       - run: npm install --global ./whichrule-*.tgz
       - run: bash test/cli/smoke.sh

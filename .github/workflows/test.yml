@@ -12,7 +12,11 @@ jobs:
     container: node:20-bookworm
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
       - run: npm test
+        env:
+          WHICHRULE_TEST_EDITOR: required
   systems:
     uses: ./.github/workflows/test-systems.yml
   cluster:

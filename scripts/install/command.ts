@@ -20,6 +20,12 @@ export async function command(program: string, args: readonly string[], options:
   }
 }
 
+/** Runs npm like `command`. On Windows, npm is a batch file, which only a shell can start. */
+export const npm = (args: readonly string[], options?: CommandOptions): Promise<string> =>
+  process.platform === 'win32'
+    ? command('cmd.exe', ['/d', '/c', 'npm', ...args], options)
+    : command('npm', args, options)
+
 export interface CommandOptions {
   readonly cwd?: string
   readonly env?: Readonly<Record<string, string>>

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs'
-import { command } from '../install/command.ts'
+import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs'
+import { basename } from 'node:path'
+import { command, npm } from '../install/command.ts'
 import { exclusively } from '../install/exclusive.ts'
 import { cache } from '../paths.ts'
 import { nodeRuntime } from './node-runtime.ts'
@@ -36,13 +37,13 @@ async function vscodeFolder(version: Version): Promise<string> {
   const unfinished = `${folder}.unfinished`
   rmSync(unfinished, { recursive: true, force: true })
   mkdirSync(unfinished)
-  await command('npm', ['pack', `code-server@${codeServer}`, '--silent'], { cwd: unfinished })
+  await npm(['pack', `code-server@${codeServer}`, '--silent'], { cwd: unfinished })
   const archive = `code-server-${codeServer}.tgz`
   await command('tar', ['xzf', archive, '--strip-components=3', 'package/lib/vscode'], { cwd: unfinished })
   rmSync(`${unfinished}/${archive}`)
   // Not `npm ci`, because the package's shrinkwrap does not match its package.json.
   const quiet = ['--omit=dev', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error']
-  await command('npm', ['install', ...quiet], { cwd: unfinished })
+  await npm(['install', ...quiet], { cwd: unfinished })
   renameSync(unfinished, folder)
   return folder
 }
@@ -51,9 +52,12 @@ async function vscodeFolder(version: Version): Promise<string> {
 export const linkRipgrep = ({ vscode }: VsCodeServer, ripgrep: string): Promise<void> =>
   exclusively(`${cache}/installing`, async () => {
     const folder = `${vscode}/node_modules/@vscode/ripgrep/bin`
-    if (existsSync(`${folder}/rg`)) return
+    const link = `${folder}/${basename(ripgrep)}`
+    if (existsSync(link)) return
     // An earlier link may lead to a program that was removed.
-    rmSync(`${folder}/rg`, { force: true })
+    rmSync(link, { force: true })
     mkdirSync(folder, { recursive: true })
-    symlinkSync(ripgrep, `${folder}/rg`)
+    // On Windows, an ordinary user cannot create symbolic links.
+    if (process.platform === 'win32') copyFileSync(ripgrep, link)
+    else symlinkSync(ripgrep, link)
   })

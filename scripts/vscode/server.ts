@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { command } from '../install/command.ts'
@@ -8,6 +9,8 @@ import type { VsCodeServer } from './install.ts'
 export interface Server {
   /** `127.0.0.1:PORT`: the page's address, and the authority of remote URIs. */
   readonly authority: string
+  /** The connection token. Without it, other users of this machine could run commands through the server. */
+  readonly token: string
   stop(): Promise<void>
 }
 
@@ -34,9 +37,13 @@ export async function installExtension({ node, vscode }: VsCodeServer, vsix: str
 export async function startServer({ node, vscode }: VsCodeServer, options: ServerOptions): Promise<Server> {
   writeSettings(options)
   const args = [`${vscode}/out/server-main.js`, ...flags, '--server-data-dir', options.data, ...(options.flags ?? [])]
-  const server = spawnTied(node, args, { log: options.log, env })
+  // The token is passed in a file, because other users can see the arguments of a process.
+  const token = randomBytes(16).toString('hex')
+  const tokenFile = `${options.data}/connection-token`
+  writeFileSync(tokenFile, token, { mode: 0o600 })
+  const server = spawnTied(node, [...args, '--connection-token-file', tokenFile], { log: options.log, env })
   try {
-    return { authority: `127.0.0.1:${await listeningPort(server, options.log)}`, stop: server.kill }
+    return { authority: `127.0.0.1:${await listeningPort(server, options.log)}`, token, stop: server.kill }
   } catch (error) {
     await server.kill()
     throw error
@@ -44,7 +51,7 @@ export async function startServer({ node, vscode }: VsCodeServer, options: Serve
 }
 
 const flags = [
-  ...['--host', '127.0.0.1', '--port', '0', '--without-connection-token', '--accept-server-license-terms'],
+  ...['--host', '127.0.0.1', '--port', '0', '--accept-server-license-terms'],
   ...['--disable-telemetry', '--disable-experiments', '--disable-workspace-trust'],
 ]
 

@@ -21,5 +21,5 @@ export const allVersions = Object.keys(versions) as Version[]
 export const oldestVersion: Version = '1.100'
 export const newestVersion: Version = '1.139'
 
-/** If the running Node does not match: the npm packages `node-PLATFORM-ARCH` of these versions. */
+/** If the running Node does not match: the versions that are installed from npm. */
 export const nodes = { 20: '20.20.2', 24: '24.22.3' } as const

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, relative } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { ENVIRONMENT } from './run-scenario.ts'
 
@@ -45,7 +45,7 @@ function replaceWorkTree(repository: string, source: string): void {
 }
 
 export function readTexts({ top, repository }: CaseFolder): Texts {
-  return new Map([...walkFiles(top)].map(([path, text]) => [relative(repository, path), text]))
+  return new Map([...walkFiles(top)].map(([path, text]) => [relative(repository, path).replaceAll(sep, '/'), text]))
 }
 
 function* walkFiles(folder: string): Generator<[path: string, text: string]> {

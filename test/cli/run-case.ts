@@ -56,9 +56,13 @@ function listFolders(folder: string): string[] {
   return entries.filter(entry => entry.isDirectory()).map(entry => entry.name)
 }
 
+const readCase = (id: string): Case => JSON.parse(readFileSync(join(CASES, id, 'case.json'), 'utf8'))
+
+export const hasLinks = (id: string): boolean => readCase(id).links !== undefined
+
 export async function runCase(id: string, runCommand: RunCommand): Promise<void> {
   const source = join(CASES, id)
-  const testCase: Case = JSON.parse(readFileSync(join(source, 'case.json'), 'utf8'))
+  const testCase = readCase(id)
   const folder = createCaseFolder(source, testCase.links ?? {})
   for (const step of [testCase, ...(testCase.then ?? [])]) await runStep(step, folder, runCommand)
 }

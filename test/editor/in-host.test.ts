@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url'
 import { inject, test } from 'vitest'
-import { runInHost } from './vscode/index.ts'
+import { findEditor, runInHost } from './vscode/index.ts'
 import { root } from './vscode/paths.ts'
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
-test('the extension does its work', () =>
+test('the extension does its work', async context =>
   runInHost({
-    version: inject('vscodeVersion'),
+    editor: await findEditor(inject('vscodeVersion'), context),
     extension: root,
     suite: here('suites/features.ts'),
     folder: here('workspace'),

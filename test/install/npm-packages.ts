@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
-import { command } from '../../scripts/install/command.ts'
+import { npm } from '../../scripts/install/command.ts'
 import { exclusively } from '../../scripts/install/exclusive.ts'
 import { cache } from '../../scripts/paths.ts'
 
@@ -12,7 +12,7 @@ export async function installedPackage(name: string): Promise<string> {
     const unfinished = `${folder}.unfinished`
     rmSync(unfinished, { recursive: true, force: true })
     mkdirSync(unfinished)
-    await command('npm', ['install', '--prefix', unfinished, name])
+    await npm(['install', '--prefix', unfinished, name])
     renameSync(unfinished, folder)
   })
   return `${folder}/node_modules`

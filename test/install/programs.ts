@@ -1,13 +1,15 @@
-import { accessSync, constants, existsSync, mkdirSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { join } from 'node:path'
 import { command } from '../../scripts/install/command.ts'
 import { exclusively } from '../../scripts/install/exclusive.ts'
+import { executablesNamed, pathFolders } from '../../scripts/install/executables.ts'
+import { BROWSER_NAMES, listBrowserFolders } from './browser-folders.ts'
 
 /** Programs that are not on npm: the names they may have, and the Debian package of each. */
 const programs = {
   chromium: {
-    names: ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'],
+    names: BROWSER_NAMES,
     debian: ['chromium-headless-shell', 'fonts-dejavu-core'],
   },
   emacs: { names: ['emacs'], debian: ['emacs-nox'] },
@@ -25,11 +27,14 @@ export type Program = keyof typeof programs
  * named. Without fonts Chromium draws empty boxes, which is why a font comes with it.
  */
 export async function findPrograms<P extends Program>(wanted: readonly P[]): Promise<Record<P, string>> {
-  const missing = () => wanted.filter(program => !onPath(program))
+  const missing = () => wanted.filter(program => !locate(program))
   if (missing().length > 0)
-    await installPackages(() => missing().flatMap(program => programs[program].debian), missing().join(' and '))
+    await installPackages(
+      () => missing().flatMap(program => programs[program].debian),
+      missing().map(describe).join(' and '),
+    )
   if (missing().length > 0) throw new Error(`installed, and not on PATH: ${missing().join(' and ')}`)
-  return Object.fromEntries(wanted.map(program => [program, onPath(program)])) as Record<P, string>
+  return Object.fromEntries(wanted.map(program => [program, locate(program)])) as Record<P, string>
 }
 
 /**
@@ -39,10 +44,12 @@ export async function findPrograms<P extends Program>(wanted: readonly P[]): Pro
 export async function installPackages(missing: () => readonly string[], what: string): Promise<void> {
   const aptLine = `apt-get install --no-install-recommends ${missing().join(' ')}`
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version'))
-    throw new Error(`These tests need ${what} on PATH. On Debian: sudo ${aptLine}`)
+    throw new Error(`Install ${what}. On Debian: sudo ${aptLine}`)
   await exclusively(lock(), async () => {
     const packages = missing()
     if (packages.length === 0) return
+    // Written directly, because Vitest may hold back the output of `console`.
+    process.stderr.write(`The tests need ${what}. Running as root: ${aptLine}\n`)
     const env = { DEBIAN_FRONTEND: 'noninteractive' }
     // Another apt may be at work on this machine.
     const patient = ['-qq', '-o', 'DPkg::Lock::Timeout=300']
@@ -51,25 +58,15 @@ export async function installPackages(missing: () => readonly string[], what: st
   })
 }
 
+const describe = (program: Program): string => (program === 'chromium' ? 'Chrome, Edge or Chromium' : program)
+
 function lock(): string {
   const folder = join(tmpdir(), 'whichrule-tests')
   mkdirSync(folder, { recursive: true })
   return join(folder, 'installing')
 }
 
-const onPath = (program: Program): string | undefined => executablesNamed(programs[program].names, pathFolders())[0]
-
-export const pathFolders = (): string[] => (process.env.PATH ?? '').split(delimiter).filter(Boolean)
-
-/** The paths of all executable files with one of the names, in the order of the names and then of the folders. */
-export const executablesNamed = (names: readonly string[], folders: readonly string[]): string[] =>
-  names.flatMap(name => folders.map(folder => join(folder, name))).filter(isExecutable)
-
-function isExecutable(file: string): boolean {
-  try {
-    accessSync(file, constants.X_OK)
-    return statSync(file).isFile()
-  } catch {
-    return false
-  }
+function locate(program: Program): string | undefined {
+  const installed = program === 'chromium' ? listBrowserFolders(process) : []
+  return executablesNamed(programs[program].names, [...pathFolders(), ...installed])[0]
 }

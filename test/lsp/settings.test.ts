@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
 import { WatchKind } from 'vscode-languageserver'
 import { MANIFESTS_GLOB } from '../../server/src/base/file-names.ts'
@@ -208,7 +208,7 @@ test("The rules' pages are found next to the program", () => {
   assert.equal(createNodeEnvironment('/nowhere/at/all.js').docsBase, undefined)
   const root = new URL('../..', import.meta.url)
   assert.equal(
-    createNodeEnvironment(new URL('server/package.json', root).pathname).docsBase,
+    createNodeEnvironment(fileURLToPath(new URL('server/package.json', root))).docsBase,
     root.href.replace(/\/$/, ''),
   )
 })

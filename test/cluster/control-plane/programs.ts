@@ -2,9 +2,9 @@
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { command } from '../../../scripts/install/command.ts'
 import { exclusively } from '../../../scripts/install/exclusive.ts'
+import { executablesNamed, pathFolders } from '../../../scripts/install/executables.ts'
 import { cache } from '../../../scripts/paths.ts'
 import { formatMinor, type Minor } from '../../../server/src/kubernetes/version.ts'
-import { executablesNamed, pathFolders } from '../../install/programs.ts'
 import { chosenMinor, DEFAULT_MINOR, releaseToInstall } from '../settings.ts'
 
 /** The package of conda-forge with each program. Those with `versionArgs` have to be of the Kubernetes version under test. */

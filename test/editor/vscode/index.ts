@@ -1,5 +1,5 @@
 /**
- * A real VS Code for tests, on a machine that has npm and a Chromium. The first use of a version installs it (.cache).
+ * A real VS Code for tests, on a machine that has npm and Chrome, Edge or Chromium. The first use of a version installs it (.cache).
  *
  * | to test                                             | use            |
  * | --- | --- |
@@ -13,6 +13,7 @@
 
 export { eventually } from './gestures/eventually.ts'
 export type { DrawnLine } from './gestures/screen.ts'
+export { findEditor } from './install/editor.ts'
 export { type HostRun, runInHost } from './run-in-host.ts'
 export { runInWebHost, type WebHostRun } from './run-in-web-host.ts'
 export { startVsCode } from './start.ts'

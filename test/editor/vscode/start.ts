@@ -14,6 +14,7 @@ export interface VsCodeAddress {
   readonly version: Version
   /** `127.0.0.1:PORT` of its server. */
   readonly authority: string
+  readonly token: string
   /** The WebSocket of the browser that shows its windows. */
   readonly browser: string
   /** The file with the server's output. */
@@ -41,7 +42,7 @@ export async function startVsCode({
   const browser = await chromium.launchServer({ ...launchOptions(installation), host: '127.0.0.1' })
   const server = await startServer(installation, { data, log, settings })
   return {
-    address: { version, authority: server.authority, browser: browser.wsEndpoint(), log },
+    address: { version, authority: server.authority, token: server.token, browser: browser.wsEndpoint(), log },
     async stop() {
       await browser.close()
       await server.stop()

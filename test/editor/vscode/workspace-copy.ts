@@ -15,12 +15,12 @@ export interface Place {
 
 /** Tests may write what they like: the folder is copied, never opened itself. */
 export function copyWorkspace(source: string | undefined): Place {
-  const base = realpathSync(mkdtempSync(join(tmpdir(), 'whichrule-editor-')))
+  const base = realpathSync.native(mkdtempSync(join(tmpdir(), 'whichrule-editor-')))
   const isFile = source?.endsWith('.code-workspace') ?? false
   const folder = join(base, source ? basename(isFile ? dirname(source) : source) : 'nothing')
   const [data, logs] = [join(base, 'data'), join(base, 'logs')]
   for (const made of [folder, data, logs]) mkdirSync(made, { recursive: true })
   if (source) cpSync(isFile ? dirname(source) : source, folder, { recursive: true })
   const open = source && (isFile ? join(folder, basename(source)) : folder)
-  return { open, folder, data, logs, remove: () => rmSync(base, { recursive: true, force: true }) }
+  return { open, folder, data, logs, remove: () => rmSync(base, { recursive: true, force: true, maxRetries: 5 }) }
 }

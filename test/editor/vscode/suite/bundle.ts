@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { root } from '../paths.ts'
@@ -15,7 +16,7 @@ export interface SuiteBundle {
 const here = fileURLToPath(new URL('.', import.meta.url))
 
 /** Not bundled for Node: it loads parts of itself by name. */
-const mochaForNode = `${root}/node_modules/mocha/index.js`
+const mochaForNode = join(root, 'node_modules/mocha/index.js')
 
 /** The suite as one CommonJS module whose run() is what VS Code calls; the path of its file. */
 export async function bundleSuite({ suite, host, files = {}, into }: SuiteBundle): Promise<string> {

@@ -1,0 +1,15 @@
+/** Test files that need `sh`, symbolic links, named pipes or file modes, which an ordinary user does not have on Windows. */
+const POSIX_TESTS = [
+  'test/cli/process.test.ts',
+  'test/lsp/{boundary,node-files,unread-files}.test.ts',
+  'test/unit/cli/{boundary,changed-paths,chart-files,kustomize-files,unread-changes}.test.ts',
+  'test/unit/download/{download,repository}.test.ts',
+  'test/unit/security.test.ts',
+]
+
+export const IS_WINDOWS = process.platform === 'win32'
+
+/** The test files that `npm test` does not run on this system. */
+export const UNSUPPORTED_TESTS = IS_WINDOWS ? POSIX_TESTS : []
+
+export const POSIX_ADVICE = 'Needs Linux or macOS. On Windows, run "npm test" in WSL.'
