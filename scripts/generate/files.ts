@@ -28,7 +28,7 @@ export function generatedFiles(root: string): GeneratedFile[] {
 export function forgottenFiles(root: string): string[] {
   const wanted = new Set(generatedFiles(root).map(({ path }) => path))
   return readdirSync(`${root}${PAGES}`, { recursive: true, encoding: 'utf8' })
-    .map(name => `${PAGES}/${name}`)
+    .map(name => `${PAGES}/${name.replaceAll('\\', '/')}`)
     .filter(path => path.endsWith('.md') && !wanted.has(path))
 }
 

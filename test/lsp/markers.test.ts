@@ -31,7 +31,9 @@ const DELETE_JOBS = 'delete jobs.batch -n shop --as backup-system/controller'
 function readExample(): Map<string, string> {
   const paths = readdirSync(EXAMPLE, { recursive: true, encoding: 'utf8' })
   const files = paths.filter(path => statSync(join(EXAMPLE, path)).isFile())
-  return new Map(files.map(path => [`${FOLDER}/${path}`, readFileSync(join(EXAMPLE, path), 'utf8')]))
+  return new Map(
+    files.map(path => [`${FOLDER}/${path.replaceAll('\\', '/')}`, readFileSync(join(EXAMPLE, path), 'utf8')]),
+  )
 }
 
 const textOf = (uri: string): string => readExample().get(uri) ?? ''

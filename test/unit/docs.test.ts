@@ -64,7 +64,9 @@ const pages = [
   'SECURITY.md',
   'CONTRIBUTING.md',
   'ARCHITECTURE.md',
-  ...readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).map(name => `docs/${name}`),
+  ...readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).map(
+    name => `docs/${name.replaceAll('\\', '/')}`,
+  ),
 ]
 
 for (const page of pages.filter(name => name.endsWith('.md'))) {

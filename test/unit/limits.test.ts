@@ -191,6 +191,7 @@ const EXCEPTIONS: Record<string, readonly string[]> = {
 it('limits are only declared in base/limits.ts', () => {
   const declared = ['server/src', 'client/src'].flatMap(folder =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+      .map(name => name.replaceAll('\\', '/'))
       .filter(name => name.endsWith('.ts') && !name.startsWith('generated'))
       .flatMap(name => {
         const found = readFileSync(join(root, folder, name), 'utf8').matchAll(

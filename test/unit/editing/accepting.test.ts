@@ -12,6 +12,7 @@ import { completions } from './completing.ts'
 
 const FOLDER = new URL('../../../examples/', import.meta.url)
 const documents = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+  .map(name => name.replaceAll('\\', '/'))
   .filter(name => name.endsWith('.yaml') && !name.includes('mistakes'))
   .sort()
   .flatMap(name => readFileSync(new URL(name, FOLDER), 'utf8').split(/^---\n/m))
