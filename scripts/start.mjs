@@ -11,7 +11,8 @@ showTour()
 // Imported late, because its packages may just have been installed.
 const { packageExtension } = await import('./package.mjs')
 const vsix = packageExtension()
-if (process.argv.includes('--no-editor')) console.log(`          code --install-extension ${basename(vsix)}`)
+if (process.argv.includes('--no-editor'))
+  console.log(`To install the extension: code --install-extension ${basename(vsix)}`)
 else openEditor(vsix)
 
 /** Ends with the editor's process. Ctrl-C reaches both, and this process waits until the editor has cleaned up. */

@@ -12,17 +12,15 @@ const REQUEST = 'update configmaps -n bakery --as maria'
 const OVERLONG = /^(?=.{121})(.{1,120}) /gm
 
 export function showTour() {
-  console.log(`$ cd ${EXAMPLE}`)
   show('check')
   show('explain', REQUEST, 'role.yaml')
   show('allow', REQUEST, 'role.yaml')
-  console.log('Try next: npx whichrule check YOUR_FOLDER')
-  console.log('          npx whichrule reach examples/bookstore')
+  console.log('Try next: "npx whichrule check YOUR_FOLDER" or "npx whichrule reach examples/bookstore".')
 }
 
 /** Prints a command and its output. `check` finds mistakes in the example, so the status 1 is not a failure. */
 function show(...args) {
-  console.log(`$ whichrule ${args.map(arg => (arg.includes(' ') ? `"${arg}"` : arg)).join(' ')}`)
+  console.log(`$ whichrule ${args.map(arg => (arg.includes(' ') ? `"${arg}"` : arg)).join(' ')}   # in ${EXAMPLE}`)
   const { status, stdout } = spawnSync(process.execPath, [join(root, 'server/bin/whichrule.mjs'), ...args], {
     cwd: join(root, EXAMPLE),
     encoding: 'utf8',
