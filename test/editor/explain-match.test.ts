@@ -10,7 +10,7 @@ const command = 'Whichrule: Explain Match...'
 test('a person asks which rule matches, and sees why the others do not', async () => {
   await inWindow({ folder, file: 'policy.yaml' }, async code => {
     await eventually(async () =>
-      assert.match((await code.lenses()).join('|'), /^Explain match\|Records \d+ of \d+ operations[^|]*$/),
+      assert.match((await code.lenses()).join('|'), /^Explain match\|Records \d+ of \d+ sensitive operations[^|]*$/),
     )
     await answerInComment(code)
     await askFromPalette(code)

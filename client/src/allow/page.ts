@@ -33,7 +33,7 @@ export const adviceHtml = (advice: readonly string[]): string =>
 
 /** The buttons come before the lines, so that Apply is never in view without the edit's side effects and advice. */
 function editHtml(edit: Edit, index: number): string {
-  const [title = '', ...sideEffects] = edit.title.split('. ')
+  const [title = '', ...sideEffects] = edit.sentences
   const hunks = listHunks(edit)
   const size = countInWords(hunks.flatMap(({ removed, added }) => [...removed, ...added]).length, 'line')
   const summary = `<span class="label">${escapeHtml(title)}</span> <span class="description">· ${size}</span>`

@@ -4,9 +4,7 @@ import {
   formatDeploymentLines,
   formatFileLine,
   formatHeadline,
-  listSetValues,
   RESULT_OF_WORD,
-  withoutClusterDifference,
   withPeriod,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
@@ -76,16 +74,16 @@ export function buildAnswerContent(explained: Explained, canDownload = false): A
   const verdict = toVerdict(forCommand(first, result), title, canDownload)
   if (answers.length > 1) verdict.rows = answers.map((answer, index) => requestRow(answer, index, index === deciding))
   const further = more.map(explanation => toVerdict(explanation, explanation.engine, canDownload))
-  return { verdicts: [isAllowedByEdit ? creditEdit(verdict) : verdict, ...further], followUps }
+  return { verdicts: [isAllowedByEdit ? creditEdit(verdict, first) : verdict, ...further], followUps }
 }
 
 const NOT_APPLIED = 'It is not applied to a cluster yet.'
 
 /** A pasted error is older than the edit, so it says nothing about how the cluster differs from the files. */
-const creditEdit = (verdict: Verdict): Verdict => ({
+const creditEdit = (verdict: Verdict, { clusterDifference = [] }: Explanation): Verdict => ({
   ...verdict,
   qualifier: 'with your edit',
-  remarks: [NOT_APPLIED, ...withoutClusterDifference(verdict.remarks)],
+  remarks: [NOT_APPLIED, ...verdict.remarks.filter(remark => !clusterDifference.map(withPeriod).includes(remark))],
 })
 
 /** A command has the verdict of the request that decides, unless it does not always send that request. */
@@ -114,7 +112,7 @@ function toVerdict(explanation: Explanation, about: string, canDownload: boolean
 
 /** An open template is switched on. The verdict can then differ from that of the defaults, so this is not folded. */
 function describeSetValues(explanation: Explanation): string[] {
-  const values = listSetValues(explanation)
+  const values = explanation.setValues ?? []
   return values.length > 0 ? [`This is with ${listAnd(values)}`] : []
 }
 

@@ -70,5 +70,6 @@ export type ExplanationDraft = {
     reason(): Reason
     outcome: Extract<Explanation, { kind: K }>['outcome']
     trace(): StepDraft[]
+    clusterDifference?: string[]
   }
 }[AnsweringAnalyzer]

@@ -27,6 +27,8 @@ export interface Allowance {
 export interface AllowEdit {
   /** What it does, whether that is dangerous, and what else it opens. */
   title: string
+  /** The sentences of the title, without periods. The first says what the edit does. */
+  sentences: string[]
   /** The files that it changes or adds, each with its whole new text. */
   files: { uri: string; text: string }[]
   /** YAML to apply, for objects that have no safe place in the files, as with a live cluster. */

@@ -25,25 +25,9 @@ export const formatDeploymentLines = ({
   ...(needsDownload ? [DOWNLOAD_ADVICE] : []),
 ]
 
-/** The values that the assumptions name as set: "chart shop with values.yaml + rbac.create=true, …" has ["rbac.create=true"]. */
-export const listSetValues = ({ assumptions }: Pick<AboutDeployments, 'assumptions'>): string[] => [
-  ...new Set(assumptions.flatMap(assumption => assumption.match(/(?<= \+ )\S+=\S*?(?= \+ |, release )/g) ?? [])),
-]
-
 export const titleOfDeployment = (name: string): string => (name === '.' ? 'the current folder' : name)
 
-/** Starts the note that names the deployments of a list, and those that it leaves out. */
-export const LIST_IS_FOR = 'This list is for'
-
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
-
-/** Ends the remark on a pasted denial that the files allow. The next remark says what the cause can be. */
-export const CLUSTER_DIFFERS = 'so the cluster must differ from these files'
-
-export function withoutClusterDifference(remarks: readonly string[]): string[] {
-  const index = remarks.findIndex(remark => remark.includes(CLUSTER_DIFFERS))
-  return index === -1 ? [...remarks] : remarks.toSpliced(index, 2)
-}
 
 /** Where the objects of an answer are: "no permissions in these files". */
 export const sourceInWords = ({ context }: { context?: string | undefined }): string =>

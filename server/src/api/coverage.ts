@@ -18,6 +18,10 @@ export interface Coverage {
    * out, and of several policies in a file only the first is used. Empty if the answers are definite and complete.
    */
   dependsOn: string[]
+  /** For a template that the levels depend on: the 0-based indexes of the rules that it fills in. It can be empty. */
+  templatedRules?: number[]
+  /** The file has further audit policies, which are not evaluated. */
+  hasOtherPolicies?: true
   /** Always empty, because an audit policy is not applied to a cluster. */
   deployments: string[]
   /** What the policy does with the events of audit logs. Only the command line reads them, with --log. */

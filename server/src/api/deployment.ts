@@ -52,6 +52,10 @@ export interface AboutDeployments {
   assumptions: string[]
   /** What is switched off, and would change the answer: "With networkPolicy.enabled=true: denied". */
   notes: string[]
+  /** For a list: the names of the deployments that it leaves out. A note then names both these and the listed ones. */
+  notShown?: string[]
+  /** The arguments of --set in `assumptions`: "rbac.create=true". */
+  setValues?: string[]
   /** The values of a chart that `notes` names. */
   switches?: ValuesSwitch[]
   /** It has a gap that can matter, and that `whichrule download` can close. */

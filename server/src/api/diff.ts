@@ -151,6 +151,8 @@ export interface DriverChange extends DiffEntry {
 }
 
 export interface NotCompared {
+  /** The name of the chart dependency that it is about. */
+  dependency?: string
   deployment: string
   /** "the objects from https://example.com/app.yaml", "CiliumNetworkPolicy shop/web" */
   reason: string

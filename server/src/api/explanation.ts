@@ -36,6 +36,8 @@ interface ExplanationOf<K extends string, O> extends AboutDeployments {
   reason: string
   /** Further sentences, such as what is assumed about a network plugin. */
   remarks: string[]
+  /** For a pasted denial that the files allow: the entries of `remarks` that say how the cluster can differ. */
+  clusterDifference?: string[]
   /** All of these in one line. */
   verdict: string
   /** If the request has a name that the files do not have: the similar names, and the request with them. */

@@ -7,6 +7,8 @@ import type { Node } from '../yaml/tree.ts'
 
 /** A source of further objects, which are not known. */
 export interface Gap {
+  /** Identifies its source. It is the same in another version of the files, even if lines move or `inputs` change. */
+  id: string
   /** What an answer then depends on: "the objects from https://example.com/app.yaml". */
   reason: string
   cause: GapCause
@@ -28,6 +30,8 @@ export type GapCause =
   | { type: 'unread' }
   /** The real tool fails too. For a chart, `template` is the text of the template. */
   | { type: 'failure'; template?: string | undefined }
+  /** kustomize rejects a build whose objects were all read. Its scope is empty, so it only becomes a note. */
+  | { type: 'rejected'; folder: string; mistake: string }
   /** `title` is the `changedBy` of the objects that are rendered without these values. */
   | { type: 'values'; title: string }
   /** Only the real tool can build it. `paths` are the files that say what it contains. */
@@ -151,7 +155,7 @@ export const listUnknownValues = (gaps: readonly Gap[]): string[] =>
   gaps.flatMap(({ cause }) => (cause.type === 'values' ? cause.title : []))
 
 /** Whether a deployment lacks objects that it should have, and not only what is elsewhere. */
-export const isBuildError = ({ cause }: Gap): boolean => cause.type === 'failure' || cause.type === 'limit'
+export const isBuildError = ({ cause }: Gap): boolean => ['failure', 'rejected', 'limit'].includes(cause.type)
 
 /** The text of the template that fails. */
 export const failedTemplateOf = ({ cause }: Gap): string | undefined =>

@@ -79,7 +79,7 @@ export const MarkerFixesRequest = new RequestType<{ textDocument: { uri: string 
 /** The best edit comes first. `reason` says why there is no edit, or none for some of a command's requests. */
 export interface AllowResult {
   /** `advice` has the steps that an edit leaves to the user. */
-  edits: { title: string; files: EditedFile[]; objects: string | undefined; advice: string[] }[]
+  edits: { title: string; sentences: string[]; files: EditedFile[]; objects: string | undefined; advice: string[] }[]
   /** Why there is no edit. */
   reason: string | undefined
 }

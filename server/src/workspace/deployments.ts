@@ -34,6 +34,8 @@ export interface Deployments {
   charts: readonly InstallableChart[]
   /** The charts that a kustomization or an application installs. */
   includedCharts: readonly InstallableChart[]
+  /** Builds a kustomization that another one includes, as if it were applied alone. */
+  buildIncluded(kustomization: Kustomization): Task<Deployment>
   /** The built deployments in groups that can share a cluster, so that each is in at least one. For check and diff. */
   grouped(): Task<GroupedDeployments>
 }
@@ -65,7 +67,11 @@ export function* findDeployments(
   const kubernetesVersion = formatMinor(resolveVersionRange(settings.kubernetesVersion).to)
   const { entryPoints, tools } = yield* findEntryPoints(project, { definitions, kubernetesVersion, structure }, reuse)
   const isReached = (path: string) => entryPoints.some(({ files }) => files.has(path))
-  const overlays = yield* buildOverlays(project, { definitions, kubernetesVersion }, isReached, reuse)
+  const buildOverlay = createOverlayBuilder(project, { definitions, kubernetesVersion }, reuse)
+  const overlays = yield* mapTask(
+    project.overlays.filter(({ object }) => !isReached(resolvePath(object.uri))),
+    buildOverlay,
+  )
   const rest = [
     ...overlays,
     ...listOutputDeployments(project),
@@ -82,6 +88,9 @@ export function* findDeployments(
     built,
     charts: charts.filter(chart => !includedCharts.includes(chart)),
     includedCharts,
+    *buildIncluded(kustomization) {
+      return yield* withApplications(yield* buildOverlay(kustomization), tools, reuse)
+    },
     grouped: onceTask(() => groupBuiltDeployments(built, structure, reuse)),
   }
 }
@@ -179,16 +188,14 @@ function* readPlainFiles(project: Project, isReached: (path: string) => boolean,
   })
 }
 
-/** The kustomizations that nothing includes, and that no entry point reaches. */
-function buildOverlays(
+/** Returns a function that builds a kustomization as a deployment. */
+function createOverlayBuilder(
   project: Project,
   { definitions, kubernetesVersion }: Omit<EntrySettings, 'structure'>,
-  isReached: (path: string) => boolean,
   reuse: Reuse,
-): Task<Deployment[]> {
+): (overlay: Kustomization) => Task<Deployment> {
   const build = createKustomizeBuilder(project, kubernetesVersion, reuse)
-  const overlays = project.overlays.filter(({ object }) => !isReached(resolvePath(object.uri)))
-  return mapTask(overlays, overlay => {
+  return overlay => {
     const definition = definitions?.find(
       ({ kustomize }) => kustomize !== undefined && folderPath(kustomize) === overlay.folder,
     )
@@ -209,7 +216,7 @@ function buildOverlays(
       }
     }
     return reuse(`overlay ${path}`, inputs, () => onceTask(deploy))()
-  })
+  }
 }
 
 /** The objects of a component that nothing uses are switched off. */

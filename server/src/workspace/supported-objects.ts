@@ -11,6 +11,7 @@ import { documentAsObject } from '../analyzers/whole-object.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { memoizeByObject } from '../base/memoize.ts'
+import { prefilter } from '../base/prefilter.ts'
 import { mayHaveClusterObjects } from '../cluster/pod-places.ts'
 import { applyToNamespace } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -74,14 +75,16 @@ function supportedAsWritten(
 export const mayBeManifest = (source: SourceText, settings: DetectionSettings = {}): boolean =>
   !isLargeWithoutObjects(source.text) && hasWordsOfManifest(source, settings)
 
-const hasWordsOfManifest = ({ uri, text }: SourceText, settings: DetectionSettings): boolean =>
-  mayContainSupportedObject(text, analyzers, settings) ||
-  mayHaveClusterObjects(text) ||
-  isKustomization(uri) ||
-  OF_KUSTOMIZE.test(text) ||
-  text.includes('serviceAccount') ||
-  mayHaveDeployer(text) ||
-  mayBeNamedByRole(text)
+const hasWordsOfManifest = prefilter(
+  ({ uri, text }: SourceText, settings: DetectionSettings): boolean =>
+    mayContainSupportedObject(text, analyzers, settings) ||
+    mayHaveClusterObjects(text) ||
+    isKustomization(uri) ||
+    OF_KUSTOMIZE.test(text) ||
+    text.includes('serviceAccount') ||
+    mayHaveDeployer(text) ||
+    mayBeNamedByRole(text),
+)
 
 /** kustomize also renames these in the resourceNames of roles. Large ones, such as dashboards, would take too much memory. */
 const mayBeNamedByRole = (text: string): boolean => text.length < 20_000 && /^kind: (?:ConfigMap|Secret)\b/m.test(text)

@@ -7,6 +7,7 @@ import type { StoredCluster } from './source-file.ts'
 
 /** The gap for objects of these kinds. With `outside`, those in that namespace are known. */
 export const createUnlistedGap = (unlisted: UnlistedKind, kinds: readonly string[], outside?: string): Gap => ({
+  id: `unlisted ${unlisted.context} ${unlisted.plural}`,
   reason: describeUnlisted([unlisted]).reason,
   cause: { type: 'unlisted', ...unlisted },
   scope: { kinds, namespaces: { type: 'all', ...(outside !== undefined && { except: outside }) } },

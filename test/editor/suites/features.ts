@@ -147,6 +147,8 @@ describe('quick fixes', () => {
     await commands.executeCommand(show.command.command, ...(show.command.arguments ?? []))
     await commands.executeCommand('whichrule.pinRequest')
     await eventually(() => assert.match(document.getText(), /^# explain: get pods$/m))
+    // The answer has the focus, and "undo" is for the focused view.
+    await window.showTextDocument(document)
     await commands.executeCommand('undo')
     await commands.executeCommand('whichrule.dismiss')
     assert.equal(await applied(accept ?? { title: '' }, document), content.replace('None', 'Metadata'))

@@ -102,7 +102,10 @@ test('a screen reader hears the results, which others see as signs', () =>
 
 test('texts from files are escaped in an answer and in its edits', () => {
   const files = [{ uri: 'file:///<i>.yaml', before: undefined, after: '', edits: [] }]
-  const edits = editsHtml({ edits: [{ title: '<i>. <i>', files, objects: '<i>', advice: ['<i>'] }], reason: '<i>' })
+  const edits = editsHtml({
+    edits: [{ title: '<i>. <i>', sentences: ['<i>', '<i>'], files, objects: '<i>', advice: ['<i>'] }],
+    reason: '<i>',
+  })
   assert.doesNotMatch(answerHtml(asked('<i>', '<i>'), false, edits), /<i>/)
 })
 
@@ -115,7 +118,15 @@ test('an edit shows the lines that go and come, without their indentation', () =
     edits: [{ range, newText: '  b: 2\n' }],
   }
   const html = editsHtml({
-    edits: [{ title: 'Change b. Also opens c', files: [file], objects: undefined, advice: ['Run make.'] }],
+    edits: [
+      {
+        title: 'Change b. Also opens c',
+        sentences: ['Change b', 'Also opens c'],
+        files: [file],
+        objects: undefined,
+        advice: ['Run make.'],
+      },
+    ],
     reason: undefined,
   })
   assert.equal(
@@ -132,7 +143,7 @@ test('an inserted object is shown from its start', () => {
   const edits = [{ range: { start, end: start }, newText: '  name: new\n---\nmetadata:\n' }]
   const file = { uri: 'file:///a.yaml', before: '---\nmetadata:\n  name: old\n', after: '', edits }
   const html = editsHtml({
-    edits: [{ title: 'Add', files: [file], objects: undefined, advice: [] }],
+    edits: [{ title: 'Add', sentences: ['Add'], files: [file], objects: undefined, advice: [] }],
     reason: undefined,
   })
   assert.match(html.replaceAll(/<[^>]*>/g, ''), /\+ ---\+ metadata:\+ {3}name: new$/)

@@ -264,7 +264,7 @@ spec:
       }),
     ).flatMap(({ rule, message }) => (rule === 'netpol/wrong-dns-peer' ? message : []))
   assert.deepEqual(found('commonLabels: { env: prod }'), [
-    'kustomize adds "env: prod" to this peer, which then matches no DNS pods. Use matchExpressions. Only in prod.',
+    'kustomize adds "env: prod" to this peer, which then matches no DNS pods. Use matchExpressions. In prod, but not in test.',
   ])
   assert.deepEqual(found('labels: [{ pairs: { env: prod } }]'), [])
 })

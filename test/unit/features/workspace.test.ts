@@ -48,7 +48,10 @@ it('An answer names its deployments, and a problem the overlays that have it', (
   assert.deepEqual([problem?.uri, problem?.range.start.line, others], ['test/kustomization.yaml', 1, []])
   const broken = openWorkspace(files).withFile(DENY.uri, policy('{}').replace('ingress: {}', 'policyTypes: [In]'))
   const repaired = `resources: [../base]\npatches: [{target: {name: db}, patch: '[{op: remove, path: /spec/policyTypes}]'}]`
-  assert.match(broken.withFile('prod/kustomization.yaml', repaired).check()[0]?.message ?? '', /Only in test\.$/)
+  assert.match(
+    broken.withFile('prod/kustomization.yaml', repaired).check()[0]?.message ?? '',
+    /In test, but not in prod\.$/,
+  )
 })
 
 it('A question does not parse a file that cannot matter to it', () => {

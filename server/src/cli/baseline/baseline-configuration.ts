@@ -3,7 +3,7 @@
 import { basename, dirname, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { CONFIG_FILE } from '../../config/config.ts'
-import type { UnreadChange } from '../../features/diff/diff.ts'
+import type { UnreadChange } from '../../features/diff/account.ts'
 import type { ConfigFile } from '../../node/files/configuration.ts'
 import type { FileTree } from '../../node/files/tree.ts'
 import { createCliConfigFinder } from '../deployment.ts'

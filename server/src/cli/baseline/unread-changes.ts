@@ -6,7 +6,7 @@ import { isJsonnetFile, mayBeDataFile, PACKAGES_FOLDER } from '../../base/file-n
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
-import type { UnreadChange } from '../../features/diff/diff.ts'
+import type { UnreadChange } from '../../features/diff/account.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { describeSystemError } from '../../node/files/read-file.ts'

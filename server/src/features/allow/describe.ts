@@ -16,7 +16,8 @@ import type { Search, VerifiedEdit } from './verified-edit.ts'
 import { findUnstatedEffects } from './verified-edit.ts'
 
 /** Puts a verified edit into words: what it does, where it applies, what else it allows, and the dangers of that. */
-export function* describeEdit(edit: VerifiedEdit, { start, questions, options }: Search): Task<AllowEdit> {
+export function* describeEdit(verified: VerifiedEdit, { start, questions, options }: Search): Task<AllowEdit> {
+  const edit = { ...verified, alsoOpens: yield* verified.findAllChanges() }
   const { texts, printed, remedies, alsoOpens } = edit
   const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]
   const denied = questions.filter(({ copy }) => copy)
@@ -37,6 +38,7 @@ export function* describeEdit(edit: VerifiedEdit, { start, questions, options }:
   ]
   return {
     title: sentences.join('. '),
+    sentences,
     files: Array.from(texts, ([uri, text]) => ({ uri, text })),
     ...(printed.length > 0 && { objects: printed.join('---\n') }),
     alsoOpens,

@@ -18,7 +18,8 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { FixPlan } from '../../yaml/change.ts'
-import { diffStandalone, joinDiffs } from '../diff/diff.ts'
+import { diffStandalone } from '../diff/compare.ts'
+import { joinDiffs } from '../diff/merge.ts'
 import { applyFixes } from '../fix/apply-fixes.ts'
 import { planEdits } from '../fix/plan-edits.ts'
 import { explainRefusal } from './pasted-text.ts'
@@ -123,6 +124,7 @@ function describeLevelEdit({ text, titles, alsoOpens }: EditedPolicy, uri: strin
     otherRequests.length > 0 ? [`It also applies to others, such as ${formatShortList(otherRequests, unquoted)}`] : []
   return {
     title: [...titles, ...sideEffects].join('. '),
+    sentences: [...titles, ...sideEffects],
     files: [{ uri, text }],
     alsoOpens,
     dangers: [],

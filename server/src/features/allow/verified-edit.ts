@@ -1,22 +1,27 @@
 /** Verifies a proposed edit: it is asked again, and compared with the files as they are. */
 
 import type { AllowOptions } from '../../api/allow.ts'
-import type { ConnectionChange, Diff, DiffEntry } from '../../api/diff.ts'
+import type { ConnectionChange, Diff, PermissionChange } from '../../api/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { mapTask, type Task } from '../../base/task.ts'
+import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { isBuildError } from '../../cluster/gap.ts'
+import { userOfAccount } from '../../kubernetes/identities.ts'
 import { appliedObjects, listPolicyKinds } from '../../workspace/choice/contents.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { type ClusterPair, pairClusters } from '../diff/cluster-pairs.ts'
-import { diffClusters, joinDiffs } from '../diff/diff.ts'
+import type { ClusterPair } from '../diff/cluster-pairs.ts'
+import { diffEdit, type EditDiff } from '../diff/diff.ts'
+import { joinDiffs } from '../diff/merge.ts'
 import { isForEveryone } from './pasted-text.ts'
 import type { Denial, ProposedEdit } from './proposed-edit.ts'
 import { type AskedCluster, findAskedCluster, findQuestionAnalyzer, type Question } from './question.ts'
 
 /** An edit that has removed an obstacle, and breaks nothing. */
 export interface VerifiedEdit extends ProposedEdit {
+  /** The changes apart from the requests, with the files' own values. Edits are rejected and ranked by them. */
   alsoOpens: Diff
+  /** Everything that `whichrule diff` shows for the edit, apart from the requests. */
+  findAllChanges(): Task<Diff>
 }
 
 /** What stays the same while edits are searched. */
@@ -41,6 +46,7 @@ export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({
   inBases: 0,
   lines: 0,
   alsoOpens: joinDiffs([]),
+  findAllChanges: () => completedTask(joinDiffs([])),
 })
 
 /** Returns undefined unless the edit removes the obstacle, breaks nothing, and closes nothing that is used. */
@@ -50,9 +56,19 @@ export function* verifyEdit(proposed: ProposedEdit, denial: Denial, search: Sear
   if (countFaults(cluster) > countFaults(denial.cluster)) return undefined
   if (cluster.findObstacle()?.key === denial.obstacle.key) return undefined
   if (proposed.preference === 'correction' && changesOtherKinds(denial, cluster)) return undefined
-  const verified = { ...proposed, alsoOpens: yield* findSideEffects(start, proposed, questions, options) }
-  if (isPasted && verified.alsoOpens.permissions.some(isForEveryone)) return undefined
-  return closesAny(verified) ? undefined : verified
+  const { enabled, inAsked, complete } = yield* findSideEffects(start, proposed, questions, options)
+  const verified = { ...proposed, alsoOpens: enabled, findAllChanges: complete }
+  if (isPasted && enabled.permissions.some(isForEveryone)) return undefined
+  if (closesAny(verified)) return undefined
+  const isShared = proposed.preference === 'object at fault' && grantsToOthers(inAsked, proposed)
+  return isShared ? { ...verified, preference: 'unusual' } : verified
+}
+
+/** Whether another subject in the same cluster gains a permission, because a binding in other files shares the edited role. */
+function grantsToOthers({ permissions }: Diff, { senders }: ProposedEdit): boolean {
+  const userOf = ({ kind, namespace = '', name }: PermissionChange['subject']) =>
+    kind === 'ServiceAccount' ? userOfAccount(namespace, name) : name
+  return permissions.some(({ change, subject }) => change === 'gained' && !senders.includes(userOf(subject)))
 }
 
 /** The objects that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
@@ -91,39 +107,22 @@ function* findSideEffects(
   after: ProposedEdit,
   questions: readonly Question[],
   options: ExplainOptions,
-): Task<Diff> {
+): Task<EditDiff> {
   const asked = yield* askedPairs(before, after, questions, options)
-  const snapshots = { before: before.snapshot, after: after.snapshot }
-  const settings = { ...options, deployment: undefined, openFile: undefined }
-  const askedPaths = new Set(asked.flatMap(pair => pair.after.map(({ path }) => path)))
   const except = questions.flatMap(({ requests }) => requests)
-  const otherPairs = (yield* pairClusters(snapshots, settings)).filter(pair =>
-    pair.after.some(({ path }) => !askedPaths.has(path)),
-  )
-  const inOthers = yield* diffClusters(
-    snapshots,
-    otherPairs.map(pair => ({ ...pair, except })),
-    settings,
-  )
-  const inAsked = yield* diffClusters(
-    snapshots,
-    asked.map(pair => ({ ...pair, except })),
-    settings,
-  )
-  // Another cluster can also contain a deployment that was asked.
-  const askedNames = new Set(Array.from(askedPaths, after.snapshot.nameOf))
-  const isElsewhere = ({ deployment }: DiffEntry) => !askedNames.has(deployment)
-  return joinDiffs([
-    {
-      ...inAsked,
-      notCompared: inAsked.notCompared.filter(({ location }) => !location || after.texts.has(location.uri)),
+  const settings = { ...options, deployment: undefined, openFile: undefined }
+  const diff = yield* diffEdit({ before: before.snapshot, after: after.snapshot }, asked, except, settings)
+  const withOwnGaps = (changes: Diff): Diff => ({
+    ...changes,
+    notCompared: changes.notCompared.filter(({ location }) => !location || after.texts.has(location.uri)),
+  })
+  return {
+    ...diff,
+    enabled: withOwnGaps(diff.enabled),
+    *complete() {
+      return withOwnGaps(yield* diff.complete())
     },
-    {
-      permissions: inOthers.permissions.filter(isElsewhere),
-      connections: inOthers.connections.filter(isElsewhere),
-      drivers: inOthers.drivers.filter(isElsewhere),
-    },
-  ])
+  }
 }
 
 function* askedPairs(

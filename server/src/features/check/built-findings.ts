@@ -169,12 +169,14 @@ function mergeOverlayFindings(
   builds: readonly BuiltObject[],
   snapshot: Snapshot,
 ): SourceFinding[] {
-  const overlays = new Set(builds.map(({ overlay }) => overlay))
+  const overlayNames = [...new Set(builds.map(({ overlay }) => snapshot.nameOf(overlay ?? '')))]
+  const formatNames = (names: readonly string[]) => joinShortList(names, 'and', name => name)
   return [...groupBy(reports, report => `${identifyFindingPlace(report)} ${report.finding.severity}`).values()].flatMap(
     sameReports => {
       const byBuild = [...groupBy(sameReports, ({ build }) => build).values()]
       const names = [...new Set(sameReports.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
-      const note = names.length < overlays.size ? ` Only in ${joinShortList(names, 'and', name => name)}.` : ''
+      const others = overlayNames.filter(name => !names.includes(name))
+      const note = others.length > 0 ? ` In ${formatNames(names)}, but not in ${formatNames(others)}.` : ''
       const isUnknown = sameReports.every(({ build }) => build.object.changedBy !== undefined)
       return (byBuild[0] ?? []).map(({ build, ...report }, i) => {
         const isCommon = (fix: FixPlan) =>

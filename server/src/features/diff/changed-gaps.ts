@@ -33,11 +33,12 @@ export interface ChangedGap {
   namespace?: string | undefined
   isError?: boolean
   needsDownload?: boolean
+  dependency?: string
   /** The other version also has the HelmRelease, Application or kustomization that it comes from. */
   isOfKeptSource?: boolean
 }
 
-/** The gaps of a version that have the same reason. An Application can have several remote charts. */
+/** The gaps of a version that have the same id. An Application can have several remote charts. */
 interface SameGaps {
   first: Gap
   inputs: GapInput[] | undefined
@@ -53,7 +54,7 @@ export function findChangedGaps(
   changes: ObjectChanges,
 ): ChangedGap[] {
   const comparison = { snapshots, changes }
-  const gaps = mapVersions(version => gapsByKey(pair[version], snapshots[version]))
+  const gaps = mapVersions(version => groupGapsById(pair[version], snapshots[version]))
   return [...new Set([...gaps.after.keys(), ...gaps.before.keys()])].flatMap(key => {
     const [before, after] = [gaps.before.get(key), gaps.after.get(key)]
     if (before && after) return compareGaps(before, after, comparison)
@@ -81,6 +82,7 @@ function describeGap(
   return {
     deployment: snapshots.after.nameOf(deployment.path),
     reason: gap.reason + details,
+    ...(gap.cause.type === 'dependency' && { dependency: gap.cause.name }),
     cause: gap.object && changes.causes([{ version, object: gap.object, path: [...gap.object.path, 'spec'] }])[0],
     needsDownload: canBeDownloaded(gap) || (failedTemplateOf(gap) !== undefined && lacksRemoteDependency),
   }
@@ -129,15 +131,11 @@ function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison):
   ]
 }
 
-/** The same while the line in its reason moves, or the version of a missing dependency changes. */
-const keyOfGap = ({ reason, cause }: Gap): string =>
-  cause.type !== 'dependency' ? reason.replace(/:\d+\b/g, '') : reason.replace(/ \(.*/s, '')
-
 /**
- * Groups the gaps of one version by a key that is the same in the other version. Their inputs then show whether they
+ * Groups the gaps of one version by their ids. Their inputs then show whether they
  * changed.
  */
-function gapsByKey(deployments: readonly Deployment[], snapshot: Snapshot): Map<string, SameGaps> {
+function groupGapsById(deployments: readonly Deployment[], snapshot: Snapshot): Map<string, SameGaps> {
   const gaps = deployments.flatMap(deployment =>
     [
       ...new Set([
@@ -146,15 +144,14 @@ function gapsByKey(deployments: readonly Deployment[], snapshot: Snapshot): Map<
       ]),
     ].map(gap => ({ gap, deployment })),
   )
-  const byKey = new Map<string, SameGaps>()
+  const byId = new Map<string, SameGaps>()
   for (const { gap, deployment } of gaps) {
-    const key = keyOfGap(gap)
-    const same = byKey.get(key) ?? { first: gap, inputs: gap.inputs && [], templates: [], deployment }
+    const same = byId.get(gap.id) ?? { first: gap, inputs: gap.inputs && [], templates: [], deployment }
     same.inputs?.push(...(gap.inputs ?? []))
     same.templates.push(failedTemplateOf(gap))
-    byKey.set(key, same)
+    byId.set(gap.id, same)
   }
-  return byKey
+  return byId
 }
 
 function hasChangedSource(

@@ -34,13 +34,13 @@ export function findChangedAddresses(
   const changed = objects.after.filter(object => addressesOf(object).length > 0 && changes.isChanged('after', object))
   if (changed.length === 0) return []
   const usedBefore = objects.before.flatMap(addressesOf)
-  const inGaps = serializeGapSources(deployments)
+  const inGaps = listGapSourceValues(deployments)
   return changed.flatMap(object => {
     const counterpart = changes.counterpart('after', object)
     const known = counterpart ? addressesOf(counterpart) : usedBefore
     return addressesOf(object)
       .filter(source => counterpart !== undefined || !source.isReference)
-      .filter(source => isUnseen(source, known, snapshot) && !inGaps.some(text => isShownIn(text, source)))
+      .filter(source => isUnseen(source, known, snapshot) && !inGaps.some(values => hasAddress(values, source)))
       .map(source => ({ object, reason: `the new source of ${formatKindAndName(object)}: ${formatAddress(source)}` }))
   })
 }
@@ -54,17 +54,22 @@ function isUnseen({ address, revision, remote }: SourceAddress, known: readonly 
 
 const withoutGitSuffix = (address: string): string => address.replace(/(\.git)?\/?$/, '')
 
-/** For each gap with inputs, a text with all that it says about its source. */
-const serializeGapSources = (deployments: readonly Deployment[]): string[] =>
+/** For each gap with inputs, all strings that describe its source. */
+const listGapSourceValues = (deployments: readonly Deployment[]): Set<string>[] =>
   deployments
     .flatMap(({ gaps }) => gaps)
     .flatMap(gap => {
       const values = gap.inputs?.map(input => ('node' in input ? nodeToValue(input.node) : Object.values(input)))
-      return values ? JSON.stringify([values, remoteSourceOf(gap)]) : []
+      return values ? new Set(listStrings([values, remoteSourceOf(gap)])) : []
     })
 
-const isShownIn = (text: string, { address, revision }: SourceAddress): boolean =>
-  [address, ...revision.split(' ')].every(part => part === '' || text.includes(JSON.stringify(part)))
+function listStrings(value: unknown): string[] {
+  if (typeof value === 'string') return [value]
+  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(listStrings) : []
+}
+
+const hasAddress = (values: ReadonlySet<string>, { address, revision }: SourceAddress): boolean =>
+  [address, ...revision.split(' ')].every(part => part === '' || values.has(part))
 
 const formatAddress = ({ address, revision }: SourceAddress): string =>
   `${hideCredentials(address)}${revision === '' ? '' : ` at ${revision}`}`
@@ -75,13 +80,13 @@ const formatAddress = ({ address, revision }: SourceAddress): string =>
  */
 export function findChangedRemotes(snapshots: Versions<Snapshot>, listed: readonly NotCompared[]): NotCompared[] {
   const { nameOf } = snapshots.after
-  const isListed = (words: string) => listed.some(({ reason }) => reason.includes(words))
+  const isListed = (name: string) => listed.some(({ dependency }) => dependency === name)
   return findChangedFiles(snapshots, 'after').flatMap(({ path }) => {
     const folder = resolvePath(path, '..')
     const reasons = [
       ...listNewUrls(path, snapshots).map(url => `the new source of ${nameOf(path)}: ${url}`),
       ...(isChartFile(path) || path.endsWith('requirements.yaml') ? listNewDependencies(folder, snapshots) : [])
-        .filter(({ name }) => !isListed(`dependency ${name} `))
+        .filter(({ name }) => !isListed(name))
         .map(
           ({ name, version, url }) =>
             `the dependency ${name} ${version} of ${nameOf(path)} from ${hideCredentials(url)}`,

@@ -111,7 +111,7 @@ function* findChangesBehindValues(
         // A template that includes a helper of a missing dependency fails with any values.
         ...(charts.after.gaps.some(canBeDownloaded) && { needsDownload: true as const }),
       })),
-      ...describeChangedDependencies(charts).map(reason => ({ deployment, reason, needsDownload: true as const })),
+      ...describeChangedDependencies(charts).map(changed => ({ deployment, ...changed, needsDownload: true as const })),
     ],
   }
 }
@@ -132,16 +132,16 @@ function describeChangedDependencies({
 }: {
   before: ChartDeployment | undefined
   after: ChartDeployment
-}): string[] {
+}): { dependency: string; reason: string }[] {
   const known = new Set(
     [...(before?.chart.missingSources ?? []), ...after.gaps.flatMap(gap => remoteSourceOf(gap) ?? [])].map(keyOfSource),
   )
   return after.chart.missingSources
     .filter(source => !known.has(keyOfSource(source)))
-    .map(
-      ({ name, version }) =>
-        `the dependency ${name} ${version} of chart ${after.chart.name}, which is switched off and not in these files`,
-    )
+    .map(({ name, version }) => ({
+      dependency: name,
+      reason: `the dependency ${name} ${version} of chart ${after.chart.name}, which is switched off and not in these files`,
+    }))
 }
 
 /**

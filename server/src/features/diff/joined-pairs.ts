@@ -14,11 +14,10 @@ import {
   listKindsForChanges,
   serializePods,
 } from '../../workspace/choice/changes.ts'
-import { createDefinitionLister, findCompatibleSets, type ReadTest } from '../../workspace/choice/conflicts.ts'
+import { createDefinitionLister, findCompatibleSets } from '../../workspace/choice/conflicts.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace } from '../../workspace/choice/contents.ts'
 import { isOnlyBoundIn, without } from '../../workspace/choice/rank.ts'
-import { deployForSubjects } from '../../workspace/choice/releases.ts'
-import { renderKinds } from '../../workspace/choice/rendered-charts.ts'
+import { findRelated } from '../../workspace/choice/related.ts'
 import { listDeclaredSubjects } from '../../workspace/choice/subjects.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../../workspace/deployment.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -32,15 +31,18 @@ export function* findJoinedPairs(
 ): Task<ClusterPair[]> {
   const changed = listChangedObjects(pair)
   if (listKindsForChanges(changed).length === 0) return []
-  const { relevant, isRead } = yield* findRelevantDeployments(snapshots.after, pair, changed, options)
+  const { built, releases, test } = yield* findRelatedToChanges(snapshots.after, pair, changed, options)
+  if (!test) return []
+  const { isRead } = test
   const joinedPairs: ClusterPair[] = []
-  let left = relevant
+  let left = [...built, ...releases]
   while (left.length > 0) {
     const search = { definitionsOf: createDefinitionLister(isRead), mostSets: 1 }
     const [set = []] = (yield* findCompatibleSets([...pair.after, ...left], search)).sets
     const added = without(set, pair.after)
     if (added.length === 0) break
     const namespace =
+      pair.namespace ??
       options.namespace ??
       findWrittenNamespace(listObjects(added).filter(({ object, deployment }) => isRead(object, deployment)))
     const placed = {
@@ -77,34 +79,32 @@ function listChangedObjects(pair: ClusterPair): DeployedObject[] {
 }
 
 /** The built deployments and the releases of charts that are not in the pair, and that have a relevant object. */
-function* findRelevantDeployments(
+function* findRelatedToChanges(
   snapshot: Snapshot,
   pair: ClusterPair,
   changed: readonly DeployedObject[],
   options: ExplainOptions,
-): Task<{ relevant: Deployment[]; isRead: ReadTest }> {
+) {
   const { built, charts } = yield* snapshot.deployments()
-  const choice = toReleaseChoice(options)
-  const subjects = [{ type: 'pods', namespace: findWrittenNamespace(changed) } as const]
-  const otherCharts = charts.filter(
-    ({ chart }) => !pair.after.some(release => isChart(release) && release.chart === chart),
-  )
-  const chartParts = yield* renderKinds(otherCharts, listKindsForChanges(changed), subjects, choice)
-  const otherBuilt = without(built, pair.after).filter(
-    deployment => isSwitchedOn(deployment) && !isEntryPoint(deployment),
-  )
-  const isRead = createChangeTest(changed, [...pair.after, ...otherBuilt, ...chartParts.values()])
   const entryPoints = pair.after.filter(isEntryPoint)
   const canJoin = (deployment: Deployment) =>
     entryPoints.length === 0 ||
     listDeclaredSubjects(deployment).some(({ type, namespace, name }) =>
       isOnlyBoundIn([deployment], entryPoints, { type, namespace, name }),
     )
-  const isRelevant = (deployment: Deployment) =>
-    appliedObjects(deployment).some(object => isRead(object, deployment)) && canJoin(deployment)
-  const relevantCharts = [...chartParts].flatMap(([chart, part]) => (isRelevant(part) ? chart : []))
-  const releases = yield* mapTask(relevantCharts, chart => deployForSubjects(chart, subjects, choice))
-  return { relevant: [...otherBuilt.filter(isRelevant), ...releases], isRead }
+  return yield* findRelated({
+    charts: charts.filter(({ chart }) => !pair.after.some(release => isChart(release) && release.chart === chart)),
+    built: without(built, pair.after).filter(deployment => isSwitchedOn(deployment) && !isEntryPoint(deployment)),
+    kinds: listKindsForChanges(changed),
+    subjects: [{ type: 'pods', namespace: findWrittenNamespace(changed) }],
+    choice: toReleaseChoice(options),
+    createTest(candidates) {
+      const isRead = createChangeTest(changed, [...pair.after, ...candidates])
+      const isRelated = (deployment: Deployment) =>
+        appliedObjects(deployment).some(object => isRead(object, deployment)) && canJoin(deployment)
+      return { isRead, isRelated }
+    },
+  })
 }
 
 const findWrittenNamespace = (objects: readonly DeployedObject[]): string | undefined =>

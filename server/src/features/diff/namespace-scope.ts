@@ -4,6 +4,7 @@
  */
 
 import type { DiffOptions } from '../../api/diff.ts'
+import { prefilter } from '../../base/prefilter.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { otherVersion, VERSIONS, type Versions } from '../../objects/changes.ts'
 import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
@@ -37,7 +38,7 @@ export function* withoutOtherNamespaces(
   const folders = new Set(changed.map(({ path }) => resolvePath(path, '..')))
   const { after } = snapshots
   const isLeftOut = (file: SourceFile) =>
-    after.project().isPlain(file.path) && !folders.has(resolvePath(file.path, '..')) && !canAffectScope(scope, file)
+    after.project().isPlain(file.path) && !folders.has(resolvePath(file.path, '..')) && !mayAffectScope(scope, file)
   return withoutFiles(snapshots, yield* flatMapTask(after.files.values(), file => (isLeftOut(file) ? [file] : [])))
 }
 
@@ -93,6 +94,8 @@ function canAffectScope({ namespaces, roleNames }: Scope, file: SourceFile): boo
   if (definitions.includes('ClusterRole')) return true
   return /\bRole\b/.test(definitions) && roleNames.some(name => text.includes(name))
 }
+
+const mayAffectScope = prefilter(canAffectScope)
 
 const VARIABLE_NAMESPACE = /namespace["']?: *["']?[{$]/
 const ROLE_REF = /roleRef:(?: *\{[^{}]*\}|\r?\n(?: +(?:apiGroup|name):.*\n){0,2} +kind:.*)/g

@@ -9,9 +9,11 @@ import {
   findInstallableChart,
   type InstallableChart,
   isChart,
+  type ReleaseChoice,
   toReleaseChoice,
 } from '../../workspace/charts/chart-deployment.ts'
 import { findShareOfKeys, isValuesFileOf } from '../../workspace/charts/values-files.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
 import { foldersAround, isInsideFolder } from '../../workspace/gitops/repository.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -62,7 +64,14 @@ export function* pairUnchangedValuesFiles(
   const uses = listUses(files, charts, after).filter(({ folder }) =>
     changedCharts.some(chart => chart.folder === folder),
   )
-  return yield* mapTask(uses, use => pairUse(use, snapshots, options))
+  return yield* mapTask(uses, function* (use) {
+    // The entries are only comparable with those of the chart's own pair if they are for the same release.
+    const isOfUse = (deployment: Deployment) => isChart(deployment) && deployment.chart.folder === use.folder
+    const pair = changed.find(({ after }) => after.some(isOfUse))
+    const { release, namespace } = pair?.after.filter(isChart).find(isOfUse) ?? {}
+    const named = pair?.except ? { release, namespace } : {}
+    return { ...(yield* pairUse(use, snapshots, options, named)), except: pair?.except ?? [] }
+  })
 }
 
 /** Whether no deployment has a file as its values already. */
@@ -89,13 +98,14 @@ function* pairUse(
   { file, folder }: ValuesUse,
   snapshots: Versions<Snapshot>,
   options: ExplainOptions,
+  named: Pick<ReleaseChoice, 'release' | 'namespace'> = {},
 ): Task<ClusterPair> {
   const deploy = function* (version: Version) {
     const project = snapshots[version].project()
     const place = (path: string) => (version === 'after' ? path : findPathInOtherVersion(path, 'after', snapshots))
     const values = [project.fileAt(place(file.path))?.uri ?? []].flat()
     const chart = findInstallableChart({ name: file.path, helm: place(folder), values }, true, project, createReuse())
-    return chart ? [yield* chart.deploy(toReleaseChoice(options))] : []
+    return chart ? [yield* chart.deploy({ ...toReleaseChoice(options), ...named })] : []
   }
   return { before: yield* deploy('before'), after: yield* deploy('after') }
 }

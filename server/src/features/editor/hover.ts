@@ -13,7 +13,7 @@ import { deref } from '../../yaml/fields.ts'
 import { rangeOfSpan } from '../../yaml/lines.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
-import { displayText, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { type Spot, spotAt } from '../../yaml/spot.ts'
 import { type MarkerLink, markerLinksAt } from '../markers/links.ts'
@@ -53,9 +53,7 @@ function markdownFor(policy: SupportedObject, spot: Spot, options: FeatureOption
   const { analyzer, object } = policy
   const kindHover = analyzer.editing.hover(object, spot, createCheckContext(options, analyzer, object))
   // In a chart, only the lines that the values switch off have no real names.
-  const isVague =
-    kindHover === undefined ||
-    (options.deployed !== undefined && displayText(kindHover).includes(displayText(PLACEHOLDER)))
+  const isVague = kindHover === undefined || (options.deployed !== undefined && hasPlaceholder(kindHover))
   const markdown = isVague ? schemaHover(policy, spot, options) : kindHover
   return markdown && displayText(markdown)
 }

@@ -10,6 +10,7 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
+import { prefilter } from '../../base/prefilter.ts'
 import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -136,7 +137,9 @@ function createQuestion(
     ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
     namespaces: listRequestNamespaces(request),
     decidingObjects: (answers: ExplanationDraft[]) =>
-      answers.flatMap(answer => (isByDefault(answer) ? [] : [answer.object, ...matchingObjects(answer.trace())])),
+      answers.flatMap(answer =>
+        isByDefault(answer) ? [] : [answer.object, ...listStepObjects(answer.trace(), 'match')],
+      ),
   }
   if ('volume' in request) {
     const verdictsOf = (answers: ExplanationDraft[]) => answers.map(answer => formatVerdict(answer).verdict).join('\n')
@@ -156,6 +159,7 @@ function createQuestion(
     isSame: (a, b) => resultOf(a) === resultOf(b) && serializeAllowedPorts(a[0]) === serializeAllowedPorts(b[0]),
     weightOf: answers =>
       answers.length === 0 ? 0 : 1 + [isAllowedByDefault, 'depends', !isAllowedByDefault].indexOf(resultOf(answers)),
+    denyingObjects: answers => answers.flatMap(answer => listStepObjects(answer.trace(), 'no-match')),
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
     // Further roles and bindings take no permission away, and no policy blocks loopback.
     isFinal: drafts =>
@@ -168,9 +172,10 @@ function createQuestion(
 const isByDefault = (answer: ExplanationDraft): boolean =>
   answer.kind === 'network-policy' && answer.outcome.allowed === true && answer.outcome.byPolicies.length === 0
 
-const matchingObjects = (steps: readonly StepDraft[]): KubernetesObject[] =>
+/** The objects of the steps with this result, as far as all steps above them have it too. */
+const listStepObjects = (steps: readonly StepDraft[], wanted: StepDraft['result']): KubernetesObject[] =>
   steps.flatMap(({ result, object, steps: inner = [] }) =>
-    result === 'match' ? [...(object ? [object] : []), ...matchingObjects(inner)] : [],
+    result === wanted ? [...(object ? [object] : []), ...listStepObjects(inner, wanted)] : [],
   )
 
 /**
@@ -202,11 +207,13 @@ function completeAnswer(analyzer: Analyzer, answer: ExplanationDraft, snapshot: 
 /** An audit policy in another object can omit its apiVersion. */
 const AUDIT_RULE = /\blevel[\\"']*: *[\\"']*(?:None|Metadata|Request|[{$])/i
 
-/** A search of the texts. It spares building all deployments for a repository without audit policies. */
+const mayHavePolicy = prefilter((text: string, { group }: Analyzer) => text.includes(group) || AUDIT_RULE.test(text))
+
+/** It spares building all deployments for a repository without audit policies. */
 const hasPolicies = ({ files, reader }: Snapshot) =>
   memoize((analyzer: Analyzer) =>
     [...files.values()]
-      .filter(file => file.text().includes(analyzer.group) || AUDIT_RULE.test(file.text()))
+      .filter(file => mayHavePolicy(file.text(), analyzer))
       .some(file => file.objects().some(object => reader.policyOf(object)?.analyzer === analyzer)),
   )
 

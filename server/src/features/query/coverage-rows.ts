@@ -1,13 +1,12 @@
 import type { Coverage, RecordedRequest, Recording } from '../../api/coverage.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { formatIndexRanges } from '../../base/wording.ts'
 
-/** The entries of `Coverage.dependsOn`. That for a template can go on with the rules that are left out. */
-export const GAPS = {
-  template: 'template values',
-  otherPolicies: 'the further audit policies in the file',
-} as const
-
-const templateGapOf = ({ dependsOn }: Coverage) => dependsOn.find(gap => gap.startsWith(GAPS.template))
+/** "template values in rules 2 to 4" */
+export function formatTemplateValues(rules: readonly number[]): string {
+  if (rules.length === 0) return 'template values'
+  return `template values in ${rules.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(rules)}`
+}
 
 export interface CoverageTableRow extends Recording {
   title: string
@@ -26,7 +25,7 @@ export const groupCoverageRows = ({ operations, exceptions }: Coverage): [string
 
 /** "Records 38 of 42 sensitive operations, and 2 more in part"; undefined if that depends on template values. */
 export function coverageInWords(coverage: Coverage): string | undefined {
-  if (templateGapOf(coverage)) return undefined
+  if (coverage.templatedRules) return undefined
   const { operations, exceptions } = coverage
   const requestsByOperation = [...groupBy([...operations, ...exceptions], ({ id }) => id).values()]
   const isLogged = ({ contains }: RecordedRequest) => contains !== 'nothing'
@@ -53,10 +52,9 @@ const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] 
 
 /** What the answers leave out, if anything. */
 export function coverageLimitsInWords(coverage: Coverage): string | undefined {
-  const template = templateGapOf(coverage)
+  const template = coverage.templatedRules && formatTemplateValues(coverage.templatedRules)
   const notes = [
-    coverage.dependsOn.includes(GAPS.otherPolicies) &&
-      'The file contains several audit policies. The answers are about the first.',
+    coverage.hasOtherPolicies && 'The file contains several audit policies. The answers are about the first.',
     template &&
       `The policy is a template. The answers leave out what depends on ${template}. To be certain, render it first.`,
   ]

@@ -14,7 +14,6 @@ import type { Coverage, CoverageOptions, RecordedRequest } from '../../api/cover
 import type { AuditOutcome } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { SourceText } from '../../api/text.ts'
-import { formatIndexRanges } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { listSourceDocuments } from '../../objects/source-documents.ts'
@@ -22,7 +21,7 @@ import { normalizeRequest } from '../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
 import { resolveVersionRange } from '../../workspace/options.ts'
 import { supportedObjects } from '../../workspace/supported-objects.ts'
-import { GAPS } from './coverage-rows.ts'
+import { formatTemplateValues } from './coverage-rows.ts'
 
 /**
  * Lists the level at which the first audit policy in a file logs each operation that matters for security.
@@ -57,8 +56,18 @@ export function computeCoverage(
   const version = resolveVersionRange(kubernetesVersion, object).to
   const policy = readAcceptedAuditPolicy(object, version)
   if (!policy) return undefined
-  const dependsOn = [...templateGap(object, version), ...(others.length > 0 ? [GAPS.otherPolicies] : [])]
-  return { ...evaluateCoverage(policy, version, customOperations), dependsOn, deployments: [] }
+  const templatedRules = findTemplatedRules(object, version)
+  const hasOtherPolicies = others.length > 0
+  return {
+    ...evaluateCoverage(policy, version, customOperations),
+    dependsOn: [
+      ...(templatedRules ? [formatTemplateValues(templatedRules)] : []),
+      ...(hasOtherPolicies ? ['the further audit policies in the file'] : []),
+    ],
+    ...(templatedRules && { templatedRules }),
+    ...(hasOtherPolicies && { hasOtherPolicies }),
+    deployments: [],
+  }
 }
 
 /**
@@ -131,10 +140,10 @@ export function acceptAuditPolicy(
   return policy && { policy, version, ownRequests: requestsOf(operations).map(({ request }) => request) }
 }
 
-function templateGap(object: KubernetesObject, version: Minor): string[] {
+/** The indexes of the rules that a template fills in; undefined if no part of the policy depends on a template. */
+function findTemplatedRules(object: KubernetesObject, version: Minor): number[] | undefined {
+  if (!object.document.template) return undefined
   const { policy } = validateAuditPolicyFile(object, version)
-  const open = policy.rules.filter(isTemplatedAuditRule).map(({ index }) => index)
-  if (!object.document.template) return []
-  if (open.length > 0) return [`${GAPS.template} in ${open.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(open)}`]
-  return policy.incomplete ? [GAPS.template] : []
+  const indexes = policy.rules.filter(isTemplatedAuditRule).map(({ index }) => index)
+  return indexes.length > 0 || policy.incomplete ? indexes : undefined
 }

@@ -36,6 +36,7 @@ export function listAllGaps(
   const changes = resources.flatMap(({ object, optional }): Gap | [] =>
     object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && counts(object)
       ? {
+          id: `changes ${object.changedBy} ${object.kind} ${readObjectName(object).name}`,
           reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,
           cause: { type: 'unsupported' },
           scope: IN_DEPLOYMENT,
@@ -43,7 +44,7 @@ export function listAllGaps(
         }
       : [],
   )
-  return [...new Map([...gaps, ...changes].map(gap => [gap.reason, gap])).values()]
+  return [...new Map([...gaps, ...changes].map(gap => [gap.id, gap])).values()]
 }
 
 /** The rows of "whichrule deployments". Folders without Kubernetes objects are left out. */

@@ -3,7 +3,6 @@
 import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Subject } from '../../analyzers/reads.ts'
-import { CLUSTER_DIFFERS } from '../../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
@@ -94,8 +93,8 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
       gaps.length > 0
         ? [`The cause can be in ${formatShortList(reasonsOf(gaps), unquoted)}`]
         : ['They may not be applied yet']
-    const remarks = [`But ${words.event}, ${CLUSTER_DIFFERS}`, ...causes]
-    return { ...draft, reason: () => withRemarks(draft.reason(), ...remarks) }
+    const remarks = [`But ${words.event}, so the cluster must differ from these files`, ...causes]
+    return { ...draft, reason: () => withRemarks(draft.reason(), ...remarks), clusterDifference: remarks }
   }
   const notes = [
     ...conditions.map(formatUnchecked),

@@ -44,6 +44,7 @@ function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, pa
   return {
     edits: edits.map((edit, index) => ({
       title: edit.title,
+      sentences: edit.sentences,
       advice: [...reasons, ...(index === 0 ? advice : (edit.advice ?? []))],
       objects:
         edit.objects && formatEditTitleComment(edit) + formatSideEffectsComment(edit) + formatObjectsToApply(edit),

@@ -6,6 +6,7 @@ import { titleOfDeployment } from '../../api/answer-notes.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { isChart } from '../charts/chart-deployment.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { deploymentsContaining } from '../choice/subjects.ts'
 import type { Deployment } from '../deployment.ts'
@@ -39,6 +40,14 @@ export function describeDifference(
   otherCluster: ChosenCluster,
   deciding: readonly KubernetesObject[],
 ): Condition {
+  const otherReleases = otherCluster.deployments.filter(isChart)
+  const release = cluster.deployments
+    .filter(isChart)
+    .find(chart => otherReleases.some(({ path, release: name }) => path === chart.path && name !== chart.release))
+  if (release) {
+    const title = `the release of chart ${release.chart.name}`
+    return { reason: title, holdsIf: `${title} is ${release.release}` }
+  }
   const onlyIn = (a: ChosenCluster, b: ChosenCluster) => [...a.sources].filter(([object]) => !b.sources.has(object))
   const [more, fewer] = [onlyIn(cluster, otherCluster), onlyIn(otherCluster, cluster)]
   const decisive = findOriginObjects(deciding, cluster).find(object => !otherCluster.sources.has(object))

@@ -25,7 +25,13 @@ import type { ComparedAnswer, Condition } from './compare.ts'
 import { createQueryContext, type QueryContext, type SnapshotQuery } from './context.ts'
 import { findGapConditions } from './gaps.ts'
 import { describeDeployments, notesOnUnread } from './provenance.ts'
-import { describeCutSearches, describeLeftOut, describeSwitches, type Outcome } from './remarks.ts'
+import {
+  describeCutSearches,
+  describeLeftOut,
+  describeRejectedBuilds,
+  describeSwitches,
+  type Outcome,
+} from './remarks.ts'
 import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
 
 export interface SnapshotAnswer<T> extends ComparedAnswer<T> {
@@ -155,16 +161,19 @@ function* describeProvenance<T>(
   const isDenied = query.connectionOf?.(answer.value)?.allowed === false && !query.isObserved
   const switchRemarks = yield* describeSwitches(context, outcome)
   const switches = switchRemarks.flatMap(({ values }) => values ?? [])
+  const leftOut = yield* describeLeftOut(context, outcome)
   const needsDownload = gapsByCluster.flat().some(gap => gap.needsDownload)
   return {
     deployments: names,
     ...described,
     notes: [
       ...causes,
-      ...(isDenied ? describeAuditMode(snapshot, outcome.shown) : []),
+      ...describeRejectedBuilds(context, outcome),
+      ...(isDenied ? yield* describeAuditMode(snapshot, outcome.shown) : []),
       ...switchRemarks.map(({ text }) => text),
-      ...(yield* describeLeftOut(context, outcome)),
+      ...leftOut.notes,
     ],
+    ...(leftOut.notShown.length > 0 && { notShown: leftOut.notShown }),
     ...(switches.length > 0 && { switches }),
     ...(needsDownload && { needsDownload }),
   }

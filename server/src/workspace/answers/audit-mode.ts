@@ -1,8 +1,10 @@
 /** Cilium's audit mode, in which it logs what its policies deny, and drops nothing. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
+import type { Task } from '../../base/task.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
+import { createRepetitionTest } from '../choice/conflicts.ts'
 import { isEntryPoint } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { SourceFile } from '../source-file.ts'
@@ -21,12 +23,15 @@ const findAuditModeLine = memoizeByObject((file: SourceFile): number | undefined
  * The remark for a denied connection, if the files of its cluster switch the audit mode on. The setting can be in any form of
  * values, also for a chart that is not at hand, so this searches their text.
  */
-export function describeAuditMode(snapshot: Snapshot, { deployments }: ChosenCluster): string[] {
-  const { files, fileAt } = snapshot.project()
+export function* describeAuditMode(snapshot: Snapshot, { deployments }: ChosenCluster): Task<string[]> {
+  const { files } = snapshot.project()
   const entryPoints = deployments.filter(isEntryPoint)
-  // Without an entry point, nothing says which files share the cluster.
-  const candidates =
-    entryPoints.length > 0 ? entryPoints.flatMap(({ files }) => [...files]).flatMap(path => fileAt(path) ?? []) : files
+  const ownPaths = new Set((entryPoints.length > 0 ? entryPoints : deployments).flatMap(({ files }) => [...files]))
+  // Without an entry point, any file can share the cluster, unless it belongs to an alternative such as another overlay.
+  const alternatives = (yield* snapshot.deployments()).built.filter(createRepetitionTest(deployments))
+  const canShareCluster = ({ path }: SourceFile) =>
+    ownPaths.has(path) || (entryPoints.length === 0 && !alternatives.some(({ files }) => files.has(path)))
+  const candidates = files.filter(canShareCluster)
   const file = candidates.find(candidate => !candidate.download && findAuditModeLine(candidate) !== undefined)
   if (!file) return []
   const place = `${snapshot.nameOf(file.path)}:${findAuditModeLine(file)}`

@@ -5,6 +5,7 @@ import type { Subject } from '../../analyzers/reads.ts'
 import type { ConnectionOutcome, ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { type AdmittedPolicies, admittedPolicies, validatePolicies } from '../choice/admitted.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import type { Cluster } from '../cluster.ts'
@@ -24,6 +25,8 @@ export interface SnapshotQuery<T> extends ClusterQuery<T> {
   /** Absent for a list. With `connectionOf`, it tells which gaps can change the answer. */
   request?: Request
   connectionOf?(value: T): ConnectionOutcome | undefined
+  /** The policies and roles that would have to allow a denied request. Values that add a rule to them are tried. */
+  denyingObjects?(value: T): readonly KubernetesObject[]
   /** A value in one word: "denied". Without it, what is switched off or left out is not tried. */
   wordFor?(value: T): string
   /** For a request that has happened: whether a value agrees with that. Of alternatives, only those that do are asked. */

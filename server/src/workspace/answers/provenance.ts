@@ -8,6 +8,7 @@ import type { Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { isChart } from '../charts/chart-deployment.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { createRepetitionTest } from '../choice/conflicts.ts'
 import { deploymentsContaining, findMatches, readDeclaredSubjects } from '../choice/subjects.ts'
@@ -44,7 +45,9 @@ export function* describeDeployments(
     ...uses.flatMap(use => listClusterAssumptions(use, subjects, snapshot)),
   ]
   const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(findStoredCluster)) || {}
+  const setValues = [...new Set(concerned.filter(isChart).flatMap(({ set }) => set))]
   return {
+    ...(setValues.length > 0 && { setValues }),
     ...(context !== undefined && { context }),
     deployments: isAsWritten ? [] : concerned.map(({ path }) => snapshot.nameOf(path)),
     assumptions: [...new Set(assumptions)],

@@ -1,18 +1,20 @@
 /** The lines that say what would change a verdict: "With networkPolicy.enabled=true: denied", "With k8s/security too: denied". */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import { LIST_IS_FOR, titleOfDeployment } from '../../api/answer-notes.ts'
+import { titleOfDeployment } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
+import { canScopeHold } from '../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { toReleaseChoice } from '../charts/chart-deployment.ts'
 import { formatCutSearch } from '../charts/policy-templates.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { type ClusterChoice, joinGroup } from '../choice/clusters.ts'
-import { listPolicyKinds } from '../choice/contents.ts'
+import { ANYWHERE, listPolicyKinds } from '../choice/contents.ts'
 import type { LeftOut } from '../choice/left-out.ts'
 import { hasSubject, mayHaveSubject } from '../choice/query.ts'
 import { listChartsWithCutSearch } from '../choice/releases.ts'
@@ -21,7 +23,7 @@ import type { Snapshot } from '../snapshot.ts'
 import type { ComparedAnswer } from './compare.ts'
 import type { QueryContext } from './context.ts'
 import { findGapConditions } from './gaps.ts'
-import { findSwitchedOffParts, type Switch } from './switches.ts'
+import { findDisabledRules, findSwitchedOffParts, type Switch } from './switches.ts'
 
 /** An answer, and where it comes from. */
 export interface Outcome<T> {
@@ -52,9 +54,28 @@ export function* describeSwitches<T>(
     const isOther = !query.isSame(value, answer.value) && wordFor(value) !== 'depends'
     return isOther ? [{ text: `With ${title}: ${wordFor(value)}`, ...(values && { values }) }] : []
   }
-  const alone = (yield* mapTask(switches, describe)).flat()
+  // A further rule can only allow more.
+  const denying = wordFor(answer.value) === 'denied' ? (query.denyingObjects?.(answer.value) ?? []) : []
+  const ofRules = yield* findDisabledRules(snapshot, shown, denying)
+  const alone = (yield* mapTask(
+    distinctBy([...switches, ...ofRules], ({ title }) => title),
+    describe,
+  )).flat()
   const remarks = alone.length === 0 && together ? yield* describe(together) : alone
   return untried > 0 ? [...remarks, { text: `Not tried: ${untried} more of the files that are switched off` }] : remarks
+}
+
+/** Names the kustomizations that kustomize rejects, as far as they build into the namespaces of the query. */
+export function describeRejectedBuilds<T>({ snapshot, query }: QueryContext<T>, { shown }: Outcome<T>): string[] {
+  const namespaces = query.namespaces.length > 0 ? query.namespaces : [ANYWHERE]
+  const notes = shown.deployments
+    .flatMap(({ gaps }) => gaps)
+    .flatMap(({ cause, scope }) =>
+      cause.type === 'rejected' && canScopeHold({ namespaces: scope.namespaces }, { namespaces })
+        ? `kustomize rejects ${titleOfDeployment(snapshot.nameOf(cause.folder))}: ${cause.mistake}`
+        : [],
+    )
+  return [...new Set(notes)]
 }
 
 /** Says so if the search for the values that switch a missing subject on has used up its budget. */
@@ -72,17 +93,23 @@ export function* describeCutSearches<T>(
 }
 
 /** The remarks on the deployments that were not asked, and on those that were asked although no entry point applies them. */
-export function* describeLeftOut<T>(context: QueryContext<T>, outcome: Outcome<T>): Task<string[]> {
+export function* describeLeftOut<T>(
+  context: QueryContext<T>,
+  outcome: Outcome<T>,
+): Task<{ notes: string[]; notShown: string[] }> {
   const { choice, shown } = outcome
-  const { query } = context
-  if (choice.isEmpty || (query.request && !query.wordFor)) return describeUnreached(context, outcome)
+  const { query, snapshot } = context
+  const unreached = describeUnreached(context, outcome)
+  if (choice.isEmpty || (query.request && !query.wordFor)) return { notes: unreached, notShown: [] }
   const isSelection = choice.selected.length > 0
   // Whoever selects a deployment knows that it has alternatives.
   const leftOut = choice.leftOut(shown).filter(({ isCopy }) => !(isSelection && isCopy))
-  const remarks = query.request
-    ? yield* describeOtherVerdicts(context, outcome, leftOut)
-    : describeNotShown(context, outcome, isSelection ? [] : leftOut)
-  return [...remarks, ...describeUnreached(context, outcome)]
+  if (query.request)
+    return { notes: [...(yield* describeOtherVerdicts(context, outcome, leftOut)), ...unreached], notShown: [] }
+  const { listed, notShown } = splitByShown(context, outcome, isSelection ? [] : leftOut)
+  if (notShown.length === 0) return { notes: unreached, notShown: [] }
+  const note = `This list is for ${formatNames(listed, snapshot)}. Not shown: ${formatNames(notShown, snapshot)}`
+  return { notes: [note, ...unreached], notShown: [...new Set(notShown.map(({ path }) => snapshot.nameOf(path)))] }
 }
 
 /** "With install.yaml instead: denied" for a copy, and "With k8s/security too: denied" for anything else. */
@@ -147,11 +174,11 @@ function* describeTrials<T>(
 }
 
 /** A list of permissions has the rows of all clusters that were asked, and a list of connections only those of one. */
-function describeNotShown<T>(
-  { snapshot, query }: QueryContext<T>,
+function splitByShown<T>(
+  { query }: QueryContext<T>,
   { asked, shown, answer }: Outcome<T>,
   leftOut: readonly LeftOut[],
-): string[] {
+): { listed: Deployment[]; notShown: Deployment[] } {
   const isOfOneCluster = query.analyzer.id === 'network-policy'
   const listed = (isOfOneCluster ? [shown] : asked).flatMap(({ deployments }) => deployments)
   const differing = asked.filter((_, i) => !query.isSame(answer.byCluster[i]?.value as T, answer.value))
@@ -159,8 +186,7 @@ function describeNotShown<T>(
     ...differing.flatMap(({ deployments }) => deployments.filter(deployment => !listed.includes(deployment))),
     ...leftOut.map(({ deployment }) => deployment),
   ]
-  if (notShown.length === 0) return []
-  return [`${LIST_IS_FOR} ${formatNames(listed, snapshot)}. Not shown: ${formatNames(notShown, snapshot)}`]
+  return { listed, notShown }
 }
 
 /** Says which of the evaluated deployments Flux or Argo CD does not deploy, in a repository that uses one of them. */

@@ -4,10 +4,12 @@ import { joinShortList } from '../../analyzers/quoting.ts'
 import type { ValuesSwitch } from '../../api/deployment.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { isChart } from '../charts/chart-deployment.ts'
 import { canPrintKind } from '../charts/template-kinds.ts'
 import { type ChosenCluster, joinDeployments } from '../choice/chosen-cluster.ts'
 import { isEntryPoint, isSwitchedOn } from '../deployment.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 
 /** A cluster with one more thing switched on. */
@@ -65,4 +67,26 @@ export function* findSwitchedOffParts(
   const together =
     optional.size > 1 ? { title, cluster: joinDeployments(snapshot, deployments, [...parts, ...optional]) } : undefined
   return { switches, together, untried: over(optional.size) + over(templates.length) }
+}
+
+/** Finds the chart values that add a rule, peer or port to these rendered policies. */
+export function* findDisabledRules(
+  snapshot: Snapshot,
+  { deployments, parts }: ChosenCluster,
+  policies: readonly KubernetesObject[],
+): Task<Switch[]> {
+  const paths = new Set(policies.map(({ uri }) => resolvePath(uri)))
+  const switches: Switch[] = []
+  for (const chart of deployments.filter(isChart)) {
+    const templates = chart.chart.files.filter(({ path }) => paths.has(path))
+    const sets = templates.length > 0 ? (yield* chart.findItemSwitches(templates)).switches : []
+    for (const set of sets.filter(({ length }) => length > 0).slice(0, INPUT_LIMITS.alternatives)) {
+      const changed = yield* chart.withValues(set)
+      if (changed.gaps.length > chart.gaps.length) continue
+      const others = deployments.map(deployment => (deployment === chart ? changed : deployment))
+      const values = { deployment: chart.path, set }
+      switches.push({ title: set.join(' and '), cluster: joinDeployments(snapshot, others, parts), values })
+    }
+  }
+  return switches
 }

@@ -32,11 +32,12 @@ export function findTargetNamespaces(
   // An end without a namespace can be in any that the policies name.
   const isOpen = subjects.some(({ type, namespace }) => type === 'pods' && namespace === undefined)
   const ofPolicies = isOpen ? cluster.policies.map(({ object }) => readObjectName(object).namespace) : []
-  const namespaces = [...new Set([...named, ...ofPolicies])].filter(name => name !== '')
+  // Every cluster has kube-system, so a query says nothing about these files by naming it for only one of its ends.
+  const isAboutKubeSystem = !isOpen && named.every(name => name === 'kube-system')
+  const likely = named.filter(name => name !== 'kube-system' || isAboutKubeSystem)
+  const namespaces = [...new Set([...likely, ...ofPolicies])].filter(name => name !== '')
   if (isOpen) return namespaces.includes('default') ? namespaces : [...namespaces, FILES_NAMESPACE]
-  // Every cluster has kube-system, so a question that names it next to another one says nothing about these files.
-  const likelyNamespaces = namespaces.filter(name => name !== 'kube-system' || namespaces.length === 1)
-  return likelyNamespaces.length > 0 ? likelyNamespaces : [FILES_NAMESPACE]
+  return namespaces.length > 0 ? namespaces : [FILES_NAMESPACE]
 }
 
 export const hasObjectWithoutNamespace = (cluster: Cluster): boolean => cluster.memo(isOpenCluster)

@@ -152,8 +152,6 @@ function statementsChoosingKind(template: ChartFile, graph: CallGraph): PlacedSt
   })
 }
 
-const POLICY_FIELD = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
-
 /**
  * The statements of a chart that may read a file which is not a template. A template can read the values, and with
  * .Files any other file of its chart.
@@ -165,7 +163,6 @@ function statementsReadingFile(file: ChartFile, counterpart: string, graph: Call
       findChangedInputKeys([valuesTextInput(file.text())], [valuesTextInput(counterpart)]),
       graph,
     )
-  if (!POLICY_FIELD.test(file.text())) return []
   const readsFiles = ({ statement }: PlacedStatement) =>
     listOperands(statement).some(({ fields }) => fields.includes('Files'))
   return graph.statements.filter(readsFiles)
@@ -260,6 +257,9 @@ function statementsReading(keys: readonly string[], graph: CallGraph): PlacedSta
 /** ["a", "b"] to "a" and "a.b". */
 const listKeyPrefixes = (steps: readonly string[]): string[] => steps.map((_, i) => steps.slice(0, i + 1).join('.'))
 
+/** A heuristic for a helper that no template includes by name: it matters if it has a key of a role, binding or policy. */
+const HELPER_POLICY_KEY = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
+
 /**
  * Whether a statement can affect an object that an answer reads. A heuristic on the text of the templates that reach a
  * statement. It errs on the side of "yes".
@@ -267,8 +267,8 @@ const listKeyPrefixes = (steps: readonly string[]): string[] => steps.map((_, i)
 function canChangeAnswer(target: PlacedStatement, graph: CallGraph): boolean {
   if (target.statement.type === 'text' && /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(target))) return true
   const contents = listContents(target, graph)
-  // Nothing includes its definition by name, so only its own text tells what it is for.
-  if (contents.size === 0) return POLICY_FIELD.test(getStatementText(target))
+  // Nothing includes its definition by name, so only a computed name or "tpl" can run it.
+  if (contents.size === 0) return HELPER_POLICY_KEY.test(getStatementText(target))
   if (contents.has('policy') || canStartDocument(target)) return true
   return contents.has('workload') && isAtReadField(target.file, target.statement)
 }

@@ -62,6 +62,8 @@ export interface ChartDeployment extends Deployment {
   chart: Chart
   release: string
   namespace: string
+  /** The arguments of --set that it is rendered with. */
+  set: readonly string[]
   /** The user has set the namespace, so it is not up to a question. */
   hasOwnNamespace: boolean
   /** The templates that print nothing. */
@@ -72,6 +74,8 @@ export interface ChartDeployment extends Deployment {
   withValues(set: readonly string[]): Task<ChartDeployment>
   /** The same with the values that make one of these print something; undefined if none are found. */
   withTemplate(template: ChartFile): Task<{ set: readonly string[]; deployment: ChartDeployment } | undefined>
+  /** For each disabled list item in these templates, the arguments of --set that enable it. */
+  findItemSwitches(templates: readonly ChartFile[]): Task<Switches<string>>
   /** The further values with which it runs the statements that differ from another version. */
   coverChanges(counterpartOf: CounterpartOf): Task<Coverage>
   /** The further values with which it runs all conditional statements of its templates for these kinds. */
@@ -197,6 +201,7 @@ function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Insta
     chart,
     release: name,
     namespace,
+    set,
     hasOwnNamespace: definition.namespace !== undefined,
     gaps: [
       ...valuesFiles.flatMap(file => (typeof file === 'string' ? createValuesGap(file, chart) : [])),
@@ -215,17 +220,20 @@ function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Insta
 }
 
 const createValuesGap = (path: string, chart: Chart): Gap => ({
+  id: `values ${path}`,
   reason: `the values in ${path.includes('://') ? shortPath(path, chart) : path}, which is not in these files`,
   cause: { type: 'values', title: path },
   scope: IN_DEPLOYMENT,
 })
+
+const hasListItem = (text: string): boolean => /^ *- /m.test(text)
 
 /** The members of a release that try further values. */
 function createValueSearches(
   chart: Chart,
   release: Release,
   withValues: ChartDeployment['withValues'],
-): Pick<ChartDeployment, 'withValues' | 'withTemplate' | 'coverChanges' | 'coverKinds'> {
+): Pick<ChartDeployment, 'withValues' | 'withTemplate' | 'findItemSwitches' | 'coverChanges' | 'coverKinds'> {
   const switches = memoize((template: ChartFile) => onceTask(() => findArgumentsToSwitchOn(chart, release, template)))
   return {
     withValues,
@@ -233,6 +241,7 @@ function createValueSearches(
       const set = yield* switches(template)()
       return set && { set, deployment: yield* withValues(set) }
     },
+    findItemSwitches: templates => findSwitchArguments({ chart, release, templates: new Set(templates) }, hasListItem),
     *coverChanges(counterpartOf) {
       const changed = findChangedStatements(chart, counterpartOf)
       if (!changed) return { renderings: [], unreached: [] }

@@ -3,6 +3,7 @@
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
+import { prefilter } from '../../base/prefilter.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
@@ -69,6 +70,10 @@ interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
   onlyKinds?: readonly string[] | undefined
 }
 
+const mayAffectKinds = prefilter(
+  (file: ChartFile, kinds: readonly string[]) => canPrintKind(file, kinds) || canChangeValues(file),
+)
+
 /**
  * Renders a chart and parses its output, like "helm template". What cannot be rendered or parsed becomes a gap.
  */
@@ -79,7 +84,7 @@ export function* installRelease(
   settings: InstallSettings = {},
 ): Task<Installation> {
   const { inlineValues, onlyKinds } = settings
-  const skips = onlyKinds && ((file: ChartFile) => !canPrintKind(file, onlyKinds) && !canChangeValues(file))
+  const skips = onlyKinds && ((file: ChartFile) => !mayAffectKinds(file, onlyKinds))
   const rendering = yield* renderChart(chart, { ...release, ...(skips && { skips }) })
   const installed = { chart, release, inlineValues }
   const printed = yield* flatMapTask(rendering.outputs, output => [parseOutput(output, installed, fileAt, settings)])
@@ -143,6 +148,7 @@ function findSyntaxGap(
   const line = written.object.toRange(written.span).start.line + 1
   const place = `${toPathInChart(fileAt(written.object.uri)?.path ?? written.object.uri, chart)}:${line}`
   return {
+    id: `invalid ${chart.name} ${toPathInChart(resolvePath(uri), chart)} ${problem.message}`,
     reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
     cause: { type: 'failure', template: fileAt(resolvePath(uri))?.text() },
     scope: { ...IN_DEPLOYMENT, kinds: [kind ?? ''] },
@@ -203,6 +209,7 @@ function toGap(
   const place = formatOrigin(origin, chart)
   if (dependency !== undefined)
     return {
+      id: `dependency ${chart.name} ${dependency}`,
       reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`,
       cause: { type: 'dependency', name: dependency, source: remote },
       scope: scopeOfDestination(release.namespace),
@@ -216,9 +223,10 @@ function toGap(
   const templateKinds = template === undefined ? undefined : findTemplateKinds(template)
   const kinds = printsNothing ? [] : templateKinds
   const fullReason = `${failed} cannot be rendered (${place}: ${reason})`
+  const id = `template ${chart.name} ${toPathInChart(origin.file.path, chart)} ${reason}`
   if (Object.values(OVER_BUDGET).includes(reason))
-    return { reason: fullReason, cause: { type: 'limit' }, scope: { ...IN_ALL_NAMESPACES, kinds } }
-  return { reason: fullReason, cause: { type: 'failure', template }, scope: { ...IN_DEPLOYMENT, kinds } }
+    return { id, reason: fullReason, cause: { type: 'limit' }, scope: { ...IN_ALL_NAMESPACES, kinds } }
+  return { id, reason: fullReason, cause: { type: 'failure', template }, scope: { ...IN_DEPLOYMENT, kinds } }
 }
 
 /** A dependency gets the values below its name, and the global ones. */

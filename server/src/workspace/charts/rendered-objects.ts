@@ -2,6 +2,7 @@
 
 import { objectsOfDocument } from '../../analyzers/objects.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
+import { prefilter } from '../../base/prefilter.ts'
 import type { RepositoryBudget } from '../../helm/repository-budget.ts'
 import type { ChartFile, Origin, Output } from '../../helm/types.ts'
 import { createKubernetesObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
@@ -31,7 +32,7 @@ export function readRenderedObjects(
   const isWhole = fileAt(output.origin.file.path)?.isWhole
   const documents = cutDocuments(output.text)
     .map(({ start, end }) => ({ start, text: output.text.slice(start, end) }))
-    .filter(({ text }) => isWhole || canMatter(text, output.origin.file))
+    .filter(({ text }) => isWhole || mayMatter(text, output.origin.file))
   if (!documents.every(({ text }) => budget.charge('output', estimateValues(text)))) return undefined
   const earlier = lastDocuments.get(output.origin.file)
   const parsed = new Map(documents.map(({ text }) => [text, earlier?.get(text) ?? parseDocument(text)]))
@@ -53,6 +54,12 @@ function canMatter(text: string, { download }: ChartFile): boolean {
   return !(download && kinds[0] === 'CustomResourceDefinition') && mayBeManifest({ uri: '', text })
 }
 
+const mayMatter = prefilter(canMatter)
+
+const mayHaveKind = prefilter(
+  (text: string, kinds: readonly string[]) => findTemplateKinds(text)?.some(kind => kinds.includes(kind)) ?? true,
+)
+
 /**
  * Parses an output for a first look at a chart: only objects of these kinds, and they do not lead back to their templates. To
  * find those lines takes a fifth of the time.
@@ -64,9 +71,11 @@ export function readObjectsOfKinds(
 ): KubernetesObject[] | undefined {
   const texts = cutDocuments(output.text)
     .map(({ start, end }) => output.text.slice(start, end))
-    .filter(text => findTemplateKinds(text)?.some(kind => kinds.includes(kind)) ?? true)
+    .filter(text => mayHaveKind(text, kinds))
   if (!texts.every(text => budget.charge('output', estimateValues(text)))) return undefined
-  return texts.flatMap(text => listPrintedObjects(output.origin.file.path, parseDocument(text), 0))
+  return texts
+    .flatMap(text => listPrintedObjects(output.origin.file.path, parseDocument(text), 0))
+    .filter(({ kind = '' }) => kinds.includes(kind))
 }
 
 const listPrintedObjects = (uri: string, document: YamlDocument, index: number): KubernetesObject[] =>

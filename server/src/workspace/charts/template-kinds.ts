@@ -17,8 +17,12 @@ export function findTemplateKinds(template: string): string[] | undefined {
 
 const HAS_CONTENT = /^[^{#\s]|^ *\{\{-? *(?:include|template|tpl|toYaml)\b/m
 
+/** An action at the start of a line whose output is not indented. It can print further documents of any kind. */
+const TOP_LEVEL_HELPER = /^\{\{-? *(?:include|template|tpl)\b(?!.*indent)/m
+
 /** A kind that is computed is told by the other fields. The result is empty if none tells it. */
 function findDocumentKinds(document: string): readonly string[] {
+  if (TOP_LEVEL_HELPER.test(document)) return []
   const written = listWrittenKinds(document)
   if (!written.includes('')) return written
   const byField = KINDS_BY_FIELD.flatMap(([field, kinds]) => (field.test(document) ? kinds : []))

@@ -1,8 +1,11 @@
 /** Guesses which files have values for a chart, such as values-prod.yaml or ci/rbac.yaml. No file says so. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
+import { prefilter } from '../../base/prefilter.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { ChartFile } from '../../helm/types.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { parseStream } from '../../yaml/stream.ts'
 import { foldersAround } from '../gitops/repository.ts'
 import { isKustomization } from '../kustomize/kustomization.ts'
 import type { Project } from '../project.ts'
@@ -18,14 +21,16 @@ export function isValuesFileOf(chart: Chart, file: ChartFile, { charts }: Projec
 
 /** The share of a file's top-level keys that a chart reads, from 0 to 1. It is 0 for a manifest. */
 export function findShareOfKeys(chart: Chart, file: ChartFile): number {
-  const keys = listTopKeys(file)
-  if (keys.length === 0 || keys.includes('apiVersion')) return 0
+  const keys = mayBeValues(file.text()) ? listTopKeys(file) : []
+  if (keys.length === 0 || (keys.includes('apiVersion') && keys.includes('kind'))) return 0
   return keys.filter(key => listChartKeys(chart).has(key)).length / keys.length
 }
 
-/** Without parsing, because there can be thousands of files. */
+/** A repository can have thousands of manifests, which need not be parsed to tell that they are not values. */
+const mayBeValues = prefilter((text: string) => !(/^apiVersion:/m.test(text) && /^kind:/m.test(text)))
+
 const listTopKeys = memoizeByObject((file: ChartFile): string[] =>
-  Array.from(file.text().matchAll(/^["']?([\w.-]+)["']?:(?:\s|$)/gm), ([, key = '']) => key),
+  parseStream(file.text()).documents.flatMap(({ document }) => createReader(document.root, []).keys()),
 )
 
 /** A chart can read a key that its values.yaml lacks. */

@@ -20,7 +20,7 @@ import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
 
 /** A deployment, or a file or application that may be a part of one. */
-type Definer = Pick<Deployment, 'path' | 'resources'>
+type Definer = Pick<Deployment, 'path' | 'resources'> & { release?: string }
 
 /** The kinds that answers about requests depend on. */
 const KINDS = new Set([...NETWORK_POLICY_KINDS, 'Namespace', 'Service', ...ROLES_AND_BINDINGS, 'ServiceAccount'])
@@ -49,7 +49,12 @@ export type ListDefinitions<T = Deployment> = (deployment: T) => Definitions
 /** Whether an answer reads an object of a deployment. */
 export type ReadTest = (object: KubernetesObject, deployment: Deployment) => boolean
 
-const listAllDefinitions = memoizeByObject((deployment: Definer) => listDefinitions(deployment, () => true))
+const listAllDefinitions = memoizeByObject((deployment: Definer): Definitions => {
+  const definitions = listDefinitions(deployment, () => true)
+  // Two releases of a chart are only listed as alternatives, even if their objects have different names.
+  const { path, release } = deployment
+  return release === undefined ? definitions : new Map([...definitions, [`release of ${path}`, release]])
+})
 
 /**
  * The definitions that count for one answer. People repeat objects in folders that they apply together, so plain files

@@ -8,6 +8,7 @@ import type { Deployment } from '../deployment.ts'
 import { isSwitchedOn } from '../deployment.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
+import { withIncludedKustomizations } from './included.ts'
 import { withMissingAccount } from './missing-account.ts'
 import type { Query } from './query.ts'
 import { renderChartsFor } from './rendered-charts.ts'
@@ -33,14 +34,15 @@ export function* listDeploymentsFor(
 ): Task<ListedDeployments> {
   const { charts, includedCharts, ...withoutCharts } = yield* snapshot.deployments()
   const openFile = options.openFile === undefined ? undefined : resolvePath(options.openFile)
-  const built = withoutCharts.built.map(deployment =>
+  const outermost = withoutCharts.built.map(deployment =>
     openFile !== undefined && deployment.files.has(openFile) ? withOpenFile(deployment)(openFile) : deployment,
   )
   yield* preloadObjects(withoutCharts.built)
   const isSelected = createSelectionTest(snapshot, options)
   const selectedCharts = charts.filter(chart => isSelected({ source: 'chart', path: chart.path, files: chart.files }))
   const openCharts = charts.filter(chart => openFile !== undefined && isFileOfChart(chart, openFile))
-  const hasSelection = selectedCharts.length > 0 || built.some(isSelected)
+  const hasSelection = selectedCharts.length > 0 || outermost.some(isSelected)
+  const built = hasSelection ? outermost : yield* withIncludedKustomizations(snapshot, outermost, query)
   const choice = toReleaseChoice(options)
   const releases = yield* renderChartsFor(query, choice, {
     charts: selectedCharts.length > 0 ? selectedCharts : charts,

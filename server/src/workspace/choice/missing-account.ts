@@ -10,7 +10,7 @@ import { replaceSubjectAccounts } from '../kustomize/names.ts'
 import { type Resource, readObjectName, withRoot } from '../kustomize/resource.ts'
 import { hasSubject, mayHaveSubject, type Query } from './query.ts'
 import { chooseReleases } from './releases.ts'
-import { findMatchesInAnyNamespace } from './subjects.ts'
+import { findMatches, findMatchesInAnyNamespace } from './subjects.ts'
 
 export interface AccountSearch {
   deployments: readonly Deployment[]
@@ -31,7 +31,8 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
   if (!account) return deployments
   const hasAccount = (deployment: Deployment) => hasSubject(deployment, account)
   const canHaveAccount = (deployment: Deployment) => hasAccount(deployment) || mayHaveSubject(deployment, account)
-  if (deployments.filter(isSwitchedOn).some(canHaveAccount)) return deployments
+  const having = deployments.filter(isSwitchedOn).filter(canHaveAccount)
+  if (having.length > 0) return withoutBundles(deployments, having, account)
   const replaceIfFound = (change: (deployment: Deployment) => Deployment) =>
     deployments.map(deployment => [change(deployment)].find(hasAccount) ?? deployment)
 
@@ -43,6 +44,25 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
   if (releases.length > 0) return [...deployments, ...releases]
   const wasDenied = query.request && 'wasDenied' in query.request && query.request.wasDenied
   return wasDenied ? replaceIfFound(deployment => moveToAccount(deployment, account)) : deployments
+}
+
+/**
+ * OLM installs an operator into any namespace, and its bundle is not evaluated. So if only bundles have the account, they are
+ * replaced by the operator's own kustomizations, moved into the account's namespace.
+ */
+function withoutBundles(
+  deployments: readonly Deployment[],
+  having: readonly Deployment[],
+  account: Subject,
+): readonly Deployment[] {
+  const hasOwnAccount = (deployment: Deployment) =>
+    findMatches(account, deployment).some(({ isOfBundle }) => !isOfBundle)
+  const isBundle = (deployment: Deployment) => findMatches(account, deployment).length > 0 && !hasOwnAccount(deployment)
+  if (!having.every(isBundle)) return deployments
+  const moved = deployments.map(deployment => [moveToAccount(deployment, account)].find(hasOwnAccount) ?? deployment)
+  return moved.filter(isSwitchedOn).some(hasOwnAccount)
+    ? moved.filter(deployment => !isBundle(deployment))
+    : deployments
 }
 
 /** Switches on an unused application, or the optional parts that have the account. */
@@ -69,7 +89,9 @@ export function findPartsWithSubject(deployment: Deployment, subject: Subject): 
 /** A kustomization that defines the account in one other namespace, as it is with the account's namespace in its place. */
 function moveToAccount(deployment: Deployment, account: Subject): Deployment {
   if (deployment.source !== 'kustomization' || !account.namespace) return deployment
-  const definitions = findMatchesInAnyNamespace(account, deployment).filter(({ isBound }) => !isBound)
+  const definitions = findMatchesInAnyNamespace(account, deployment).filter(
+    ({ isBound, isOfBundle }) => !isBound && !isOfBundle,
+  )
   const [from, ...further] = new Set(definitions.map(({ namespace }) => namespace))
   if (from === undefined || further.length > 0) return deployment
   const to = account.namespace

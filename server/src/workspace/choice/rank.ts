@@ -5,7 +5,9 @@ import { groupBy } from '../../base/group-by.ts'
 import { compareChartVersions } from '../../helm/chart.ts'
 import { isChart } from '../charts/chart-deployment.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
+import { isClusterServiceVersion } from '../operator-bundles.ts'
 import { createRepetitionTest } from './conflicts.ts'
+import { appliedObjects } from './contents.ts'
 import type { ListedDeployments } from './list.ts'
 import { bindsAccount, hasInWrittenNamespace, hasSubject, mayHaveSubject, type Query } from './query.ts'
 import { createReadTest, createRelevanceTest } from './relevance.ts'
@@ -36,7 +38,8 @@ export function rankDeployments(listed: ListedDeployments, chosen: readonly Depl
   const concerned = canOthersMatter ? [...chosen, ...findRelevant(others, chosen, query)] : chosen
   const required = concerned.filter(hasOpenFile)
   const { losers, joinedEntryPoints = [] } = compareSources(chosen, required, query)
-  const allLosers = [...losers, ...without([...findPlainCopies(concerned), ...findOlderCharts(concerned)], required)]
+  const copies = [...findPlainCopies(concerned), ...findOlderCharts(concerned), ...findBundleInputs(chosen, query)]
+  const allLosers = [...losers, ...without(copies, required)]
   return { winners: without(chosen, allLosers), others: without(others, allLosers), required, joinedEntryPoints }
 }
 
@@ -111,4 +114,12 @@ function findOlderCharts(concerned: readonly Deployment[]): Deployment[] {
   return [...byName.values()].flatMap(releases =>
     releases.filter(({ chart }) => releases.some(newer => compareChartVersions(newer.chart, chart) > 0)),
   )
+}
+
+/** A kustomization with a ClusterServiceVersion is the input of an OLM bundle. It loses to another one that binds the account. */
+function findBundleInputs(chosen: readonly Deployment[], { subjects }: Query): Deployment[] {
+  const kustomizations = chosen.filter(({ source }) => source === 'kustomization')
+  const inputs = kustomizations.filter(deployment => appliedObjects(deployment).some(isClusterServiceVersion))
+  const hasBinding = (deployment: Deployment) => subjects.some(subject => bindsAccount(deployment, subject))
+  return without(kustomizations, inputs).some(hasBinding) ? inputs : []
 }

@@ -45,7 +45,9 @@ export function* chooseReleases(
     .filter(subject => canBeNamedAfterRelease(subject) && !isKnown(subject))
     .filter(subject => !defaults.some(release => hasSubject(release, subject)))
   if (missing.length === 0) return defaults
-  const renamed = yield* mapTask(charts, chart => chooseRelease(chart, subjects, choice))
+  // An end that other files define is outside the chart, so it does not name the release.
+  const inCharts = subjects.filter(subject => !isKnown(subject))
+  const renamed = yield* mapTask(charts, chart => chooseRelease(chart, inCharts, choice))
   const explaining = renamed
     .filter(release => countSubjects(release, missing) > 0)
     .sort((a, b) => countSubjects(b, named) - countSubjects(a, named) || a.release.length - b.release.length)
@@ -53,12 +55,44 @@ export function* chooseReleases(
   const best = explaining.filter(
     release => release.release === first?.release && countSubjects(release, named) === countSubjects(first, named),
   )
-  return defaults.map((byDefault, i) => {
+  const releases = defaults.map((byDefault, i) => {
     const release = renamed[i] ?? byDefault
     // A chart that has one subject under any name can still get its release from the labels of another.
     return best.includes(release) || countSubjects(byDefault, named) > 0 ? release : byDefault
   })
+  const alternatives = yield* mapTask(best, release => {
+    const chart = charts[renamed.indexOf(release)] as InstallableChart
+    return findAlternativeRelease(chart, release, { missing, subjects }, choice)
+  })
+  return [...releases, ...alternatives.flat()]
 }
+
+/**
+ * Finds the release that the other end of a connection names, if either end could name it. A name with a part that the chart
+ * adds, such as blog-redis, is better evidence than a bare name, and then needs no alternative.
+ */
+function* findAlternativeRelease(
+  chart: InstallableChart,
+  release: ChartDeployment,
+  { missing, subjects }: { missing: readonly Subject[]; subjects: readonly Subject[] },
+  choice: ReleaseChoice,
+): Task<ChartDeployment[]> {
+  const inRelease = missing.find(subject => hasSubject(release, subject))
+  const otherEnd = missing.find(subject => !hasSubject(release, subject))
+  if (!inRelease || !otherEnd) return []
+  const probe = yield* chart.deploy({ ...choice, release: PROBE, namespace: undefined })
+  if (readReleaseNames(inRelease, probe, hasAddedPart).includes(release.release)) return []
+  const alternative = yield* findNamedRelease(
+    chart,
+    subjects.filter(subject => subject !== inRelease),
+    choice,
+  )
+  const isNamedByOther = alternative.release !== release.release && hasSubject(alternative, otherEnd)
+  return isNamedByOther ? [alternative] : []
+}
+
+/** Whether a name or label of the probe has more than the release name, as "zq0x-redis" does. */
+const hasAddedPart = (probed: string): boolean => probed !== PROBE
 
 /**
  * The release of one chart that has the most subjects, with the values that switch them on. The account "vault-csi" can be
@@ -141,7 +175,10 @@ function* findNamedRelease(
   return withLabel ?? byDefault
 }
 
-/** The names to try: first those that both subjects tell, then those of one. In each half, the shortest comes first. */
+/**
+ * The names to try: those that both subjects tell, then those to which the chart adds a part, then the rest. In each group, the
+ * shortest comes first.
+ */
 function listReleaseNames(subjects: readonly Subject[], byDefault: ChartDeployment, probe: ChartDeployment): string[] {
   const namesBySubject = new Map(subjects.map(subject => [subject, readReleaseNames(subject, probe)]))
   const byLength = (names: readonly string[]) => names.toSorted((a, b) => a.length - b.length)
@@ -150,10 +187,10 @@ function listReleaseNames(subjects: readonly Subject[], byDefault: ChartDeployme
   // A name that only one subject tells would take the other one away.
   const needsDefaultName = (subject: Subject) =>
     hasSubject(byDefault, subject) && findMatchesInAnyNamespace(subject, probe).length === 0
-  const ofOne = subjects.some(needsDefaultName)
-    ? []
-    : subjects.flatMap(subject => (isMisspelled(subject, byDefault) ? [] : (namesBySubject.get(subject) ?? [])))
-  return [...new Set([...byLength(ofBoth), ...byLength(ofOne)])]
+  const telling = subjects.some(needsDefaultName) ? [] : subjects.filter(subject => !isMisspelled(subject, byDefault))
+  const ofOne = telling.flatMap(subject => namesBySubject.get(subject) ?? [])
+  const withAddedPart = telling.flatMap(subject => readReleaseNames(subject, probe, hasAddedPart))
+  return [...new Set([ofBoth, withAddedPart, ofOne].flatMap(byLength))]
 }
 
 /** "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not. "my-shop-web" is. */
@@ -166,7 +203,7 @@ function isMisspelled({ name }: Subject, byDefault: ChartDeployment): boolean {
 }
 
 /** The release names that would give an object of the chart the name or a label of the subject. */
-function readReleaseNames(subject: Subject, probe: ChartDeployment): string[] {
+function readReleaseNames(subject: Subject, probe: ChartDeployment, isCounted = (_probed: string) => true): string[] {
   const { chart } = probe
   // The helper that "helm create" writes leaves out the name of the chart if the release has it already.
   const readNames = (text: string, probed: string) => [
@@ -179,10 +216,13 @@ function readReleaseNames(subject: Subject, probe: ChartDeployment): string[] {
   ]
   const declarations = listDeclaredSubjects(probe).filter(({ type }) => type === subject.type)
   const byName = listPossibleNames(subject).flatMap(name =>
-    declarations.flatMap(declared => readNames(name, declared.name)),
+    declarations.filter(declared => isCounted(declared.name)).flatMap(declared => readNames(name, declared.name)),
   )
   const byLabel = Object.entries(subject.labels ?? {}).flatMap(([key, value]) =>
-    declarations.flatMap(declared => readNames(value, declared.labels?.get(key) ?? '')),
+    declarations
+      .map(declared => declared.labels?.get(key) ?? '')
+      .filter(isCounted)
+      .flatMap(probed => readNames(value, probed)),
   )
   return [...new Set([...byName, ...byLabel])]
 }

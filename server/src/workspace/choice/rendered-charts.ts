@@ -9,18 +9,12 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
-import { canChartPrintKind } from '../charts/template-kinds.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { ReadTest } from './conflicts.ts'
 import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from './contents.ts'
 import { hasAnySubject, hasSubject, isAboutEverything, isProgram, mayHaveSubject, type Query } from './query.ts'
-import {
-  canBeNamedAfterRelease,
-  chooseRelease,
-  chooseReleases,
-  deployForSubjects,
-  inOtherNamespace,
-} from './releases.ts'
+import { findRelated } from './related.ts'
+import { canBeNamedAfterRelease, chooseRelease, chooseReleases } from './releases.ts'
 import { createReadTest, createRelevanceTest, readsAllObjects } from './relevance.ts'
 import { findMatches, findMatchesInAnyNamespace } from './subjects.ts'
 
@@ -66,48 +60,38 @@ export function* renderChartsFor(query: Query, choice: ReleaseChoice, search: Ch
   const likelyReleases = yield* render(mentioning)
   if (needsAllCharts(query, [...built, ...likelyReleases], search)) return yield* render(others)
   const remaining = others.filter(chart => !mentioning.includes(chart))
-  const relevant = yield* findRelevantCharts(remaining, [...built, ...likelyReleases], { ...query, subjects }, choice)
-  return [...likelyReleases, ...(yield* mapTask(relevant, chart => deployForSubjects(chart, subjects, choice)))]
+  const relevant = yield* findRelevantReleases(remaining, [...built, ...likelyReleases], { ...query, subjects }, choice)
+  return [...likelyReleases, ...relevant]
 }
 
-/** The charts that add something to an answer about these deployments. */
-function* findRelevantCharts(
+/** The releases of the charts that add something to an answer about these deployments. */
+function* findRelevantReleases(
   charts: readonly InstallableChart[],
   deployments: readonly Deployment[],
   query: Query,
   choice: ReleaseChoice,
-): Task<InstallableChart[]> {
+): Task<ChartDeployment[]> {
   const { analyzer, subjects } = query
   // Nearly every chart has a ClusterRole, and that does not make it a part of the cluster that the user has chosen.
   if (analyzer === 'rbac' && readsAllObjects(query)) return []
-  const parts = yield* renderKinds(charts, listPolicyKinds(analyzer), subjects, choice)
-  if (parts.size === 0) return []
-  const isRead = createReadTest([...deployments, ...parts.values()], query)
+  const createTest = (candidates: readonly Deployment[]) => ({
+    isRelated: createReleaseTest(query, createReadTest([...deployments, ...candidates], query)),
+  })
+  const kinds = listPolicyKinds(analyzer)
+  return (yield* findRelated({ charts, built: [], kinds, subjects, choice, createTest })).releases
+}
+
+/** Tests whether a release has an object that the answer reads, or binds one of its subjects. */
+function createReleaseTest(query: Query, isRead: ReadTest): (release: Deployment) => boolean {
   const isOutsideRelease: ReadTest = (object, release) =>
     !isNamespaced(object) || findDeployedNamespace(object, release) !== ANYWHERE
-  const readsByKind = readsAllObjects(query) || analyzer === 'csi-driver'
+  const readsByKind = readsAllObjects(query) || query.analyzer === 'csi-driver'
   const isRelevant = createRelevanceTest(
     query,
     (object, release) => isRead(object, release) && (!readsByKind || isOutsideRelease(object, release)),
   )
-  const bindsSubject = (release: Deployment) =>
-    subjects.some(subject => findMatchesInAnyNamespace(subject, release).length > 0)
-  return [...parts].flatMap(([chart, release]) => (isRelevant(release) || bindsSubject(release) ? chart : []))
-}
-
-/** For each chart that can print one of these kinds, a default release with only the templates that can. */
-export function* renderKinds(
-  charts: readonly InstallableChart[],
-  kinds: readonly string[],
-  subjects: readonly Subject[],
-  choice: ReleaseChoice,
-): Task<Map<InstallableChart, ChartDeployment>> {
-  const releases = new Map<InstallableChart, ChartDeployment>()
-  for (const chart of kinds.length > 0 ? charts : []) {
-    if (!canChartPrintKind(chart.chart, kinds)) continue
-    releases.set(chart, yield* chart.deploy({ ...inOtherNamespace(chart, subjects, choice), onlyKinds: kinds }))
-  }
-  return releases
+  return release =>
+    isRelevant(release) || query.subjects.some(subject => findMatchesInAnyNamespace(subject, release).length > 0)
 }
 
 /**

@@ -65,6 +65,8 @@ export interface DeclaredSubject {
   name: string
   /** It is a subject of a binding. */
   isBound?: boolean
+  /** A ClusterServiceVersion grants it permissions, in whichever namespace OLM installs the operator. */
+  isOfBundle?: boolean
   /** For a workload. */
   kind?: string
   labels?: Labels
@@ -90,7 +92,7 @@ export function readDeclaredSubjects(object: KubernetesObject): DeclaredSubject[
   if (object.kind === 'Service')
     return [{ type: 'pods', namespace, name, selector: readSpec(object).textMap('selector') }]
   const ofOperator = accountsOfOperator(object).map(
-    (account): DeclaredSubject => ({ type: 'account', namespace: '', name: account }),
+    (account): DeclaredSubject => ({ type: 'account', namespace: '', name: account, isOfBundle: true }),
   )
   const ofWorkloads = getClusterPart(object).workloads.flatMap((workload): DeclaredSubject[] => {
     const pods: DeclaredSubject = { type: 'pods', kind: workload.kind, labels: workload.labels, namespace, name }

@@ -51,6 +51,7 @@ function toGeneratorGap({ object, budget }: ApplicationSetContext, index: number
   const cause = budget.steps < 0 ? 'too many to follow' : error.message
   const namespace = structAt(readSpec(object), 'template', 'spec', 'destination').text('namespace')
   const gap: Gap = {
+    id: `objects ${title} ${cause}`,
     reason: `the objects of ${title} (${cause})`,
     cause: { type: 'unsupported' },
     scope: scopeOfDestination(namespace, IN_ALL_NAMESPACES),

@@ -190,6 +190,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
       )
       const [first] = unknown
       const toValuesGap = (source: string, scope: GapScope): Gap => ({
+        id: `values ${title} ${source}`,
         reason: `the values of ${title} from ${source.replaceAll(PLACEHOLDER, '…')}`,
         cause: { type: 'values', title: first ?? source },
         scope,

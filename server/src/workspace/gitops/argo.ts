@@ -107,7 +107,7 @@ function toSourceGap(
   return { ...withInputs(), resolve: context => withInputs(inputsOfSource(source, application, context)) }
 }
 
-type SourceGap = Pick<Gap, 'reason' | 'cause'>
+type SourceGap = Pick<Gap, 'id' | 'reason' | 'cause'>
 
 interface KnownSource {
   source: StructReader
@@ -158,6 +158,7 @@ function findSourceContent(
   const downloaded = reading.project.charts.downloaded(remote)
   if (downloaded) return { folder: downloaded.folder, downloaded, isDownloaded: true }
   return {
+    id: `chart Application ${application.name}`,
     reason: `the chart of Application ${application.name} (not in these files)`,
     cause: { type: 'remote', source: remote },
   }
@@ -187,6 +188,7 @@ function findSourceFolder(
   const folder = root === undefined ? undefined : joinPath(root, path)
   const files = folder === undefined ? undefined : repository.list(folder)
   const gap = (detail: string, cause: GapCause = { type: 'unsupported' }) => ({
+    id: `objects Application ${name} ${detail}`,
     reason: `the objects of Application ${name} (${detail})`,
     cause,
   })
@@ -256,7 +258,15 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
       [unknown, object],
       (): Applied => ({
         resources: [],
-        gaps: [{ reason, cause: { type: 'unsupported' }, scope: IN_DEPLOYMENT, object }],
+        gaps: [
+          {
+            id: `override ${unknown.path} ${formatDeployerTitle(object)}`,
+            reason,
+            cause: { type: 'unsupported' },
+            scope: IN_DEPLOYMENT,
+            object,
+          },
+        ],
         files: [],
       }),
     )

@@ -8,19 +8,21 @@ import { readObjectName } from '../kustomize/resource.ts'
 import { formatApplicationTitle } from './application.ts'
 import { readGitRepository } from './git-source.ts'
 import { readSpec, structAt } from './kinds.ts'
+import type { SourceReference } from './repository.ts'
 
-export type FindSource = (title: string) => KubernetesObject | undefined
+export type FindSource = (reference: SourceReference) => KubernetesObject | undefined
 
 /** The title of the object that a HelmRelease or a HelmChart refers to: "HelmRepository flux-system/podinfo". */
-export function titleOfReference(reference: StructReader, owner: KubernetesObject): string {
+export function readSourceReference(reference: StructReader, owner: KubernetesObject): SourceReference {
+  const [kind, name] = [reference.text('kind'), reference.text('name')]
   const namespace = reference.text('namespace') || readObjectName(owner).namespace
-  return formatApplicationTitle(reference.text('kind'), { namespace, name: reference.text('name') })
+  return { kind, name, key: formatApplicationTitle(kind, { namespace, name }) }
 }
 
-export function titleOfChartSource(release: KubernetesObject): string {
+export function readChartReference(release: KubernetesObject): SourceReference {
   const spec = readSpec(release)
   const reference = spec.given('chartRef') ? structAt(spec, 'chartRef') : structAt(spec, 'chart', 'spec', 'sourceRef')
-  return titleOfReference(reference, release)
+  return readSourceReference(reference, release)
 }
 
 export interface ChartSource {
@@ -35,11 +37,11 @@ export interface ChartSource {
  * and its values files, and `remote` is undefined unless the chart can be downloaded.
  */
 export function findChartSource(release: KubernetesObject, find: FindSource): ChartSource {
-  const source = find(titleOfChartSource(release))
+  const source = find(readChartReference(release))
   const template = source?.kind === 'HelmChart' ? readSpec(source) : structAt(readSpec(release), 'chart', 'spec')
   if (source?.kind === 'OCIRepository') return { template, remote: readOciArtifact(source) }
   const repository =
-    source?.kind === 'HelmChart' ? find(titleOfReference(structAt(template, 'sourceRef'), source)) : source
+    source?.kind === 'HelmChart' ? find(readSourceReference(structAt(template, 'sourceRef'), source)) : source
   if (repository?.kind !== 'HelmRepository') return { template, remote: readGitRepository(repository) }
   return {
     template,

@@ -24,7 +24,7 @@ import {
   scopeOfInstallation,
   toGapApplication,
 } from './application.ts'
-import { titleOfReference } from './chart-source.ts'
+import { readSourceReference } from './chart-source.ts'
 import { readGitRepository } from './git-source.ts'
 import { readSpec, structAt } from './kinds.ts'
 import { foldersAround, joinPath, type Repository, type Source } from './repository.ts'
@@ -60,6 +60,7 @@ function readKustomizationSpec(
   const path = spec.text('path')
   const withoutFolder = (cause: GapCause, detail = repository.lackOf(object, path)) =>
     toGapApplication(describeKustomization(object, spec), {
+      id: `objects ${formatDeployerTitle(object)} ${detail}`,
       reason: `the objects of ${formatDeployerTitle(object)} (${detail})`,
       cause,
       scope: scopeOfInstallation(spec.text('targetNamespace'), object),
@@ -71,9 +72,9 @@ function readKustomizationSpec(
   const root = repository.rootOf(object, source, path)
   if (root !== undefined) return inSource({ root }) ?? withoutFolder({ type: 'failure' })
   if (typeof source === 'string') return withoutFolder({ type: 'remote' })
-  const sourceTitle = titleOfReference(source, object)
+  const reference = readSourceReference(source, object)
   const resolve = ({ find, project }: Context): Application => {
-    const gitRepository = find(sourceTitle) ?? repository.fluxSourceFor(sourceTitle)
+    const gitRepository = find(reference.key) ?? repository.fluxSourceFor(reference)
     const remote = readGitRepository(gitRepository)
     const downloadRoot = project.downloads.folderOf(remote)
     if (downloadRoot === undefined) return withoutFolder({ type: 'remote', source: remote })
@@ -82,7 +83,7 @@ function readKustomizationSpec(
       ? { ...application, isDownloaded: true }
       : withoutFolder({ type: 'failure' }, `its source has no ${path}`)
   }
-  return { ...withoutFolder({ type: 'remote' }), needs: [sourceTitle, ...listVariableSources(object, spec)], resolve }
+  return { ...withoutFolder({ type: 'remote' }), needs: [reference.key, ...listVariableSources(object, spec)], resolve }
 }
 
 /** The files of a source. `gitRepository` is set if they were downloaded. */
@@ -132,7 +133,7 @@ function listGapInputs(
   const sourceInputs =
     typeof source === 'string'
       ? [{ name: 'sync', node: nodeAt(object.root, ['spec', 'sync']) }]
-      : repository.inputsOfSource(`${source.text('kind')} ${source.text('name')}`)
+      : repository.inputsOfSource(readSourceReference(source, object))
   return [...fieldInputs(object, ['spec'], fields), ...sourceInputs]
 }
 

@@ -202,7 +202,7 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
     return onlyGap(gap.scope.namespaces.type === 'deployment' ? placeNear(gap, listNamespaces(pending.parent)) : gap)
   if (!hasRoom(pending, tools)) {
     const reason = `the objects of ${title} (too many to follow)`
-    return onlyGap({ reason, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES, object })
+    return onlyGap({ id: `limit ${title}`, reason, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES, object })
   }
   const applied = yield* apply(context)
   tools.room.applications--
@@ -213,7 +213,13 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
   return context.reuse('changed', [applied, changedBy], () => {
     const reason = `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`
     const resources = applied.resources.map(resource => withUnknownChange(resource, changedBy))
-    const gap: Gap = { reason, cause: { type: 'unsupported' }, scope: IN_DEPLOYMENT, object }
+    const gap: Gap = {
+      id: `changes ${changedBy} ${title}`,
+      reason,
+      cause: { type: 'unsupported' },
+      scope: IN_DEPLOYMENT,
+      object,
+    }
     return withPlacedGaps({ ...applied, resources, gaps: [...applied.gaps, gap] })
   })
 }

@@ -28,7 +28,7 @@ import {
   type Reading,
   toGapApplication,
 } from './application.ts'
-import { findChartSource, titleOfChartSource } from './chart-source.ts'
+import { findChartSource, readChartReference } from './chart-source.ts'
 import { findTargetCluster, formatValuesSourceTitle, readConfigData } from './flux.ts'
 import { readSpec, structAt } from './kinds.ts'
 import { joinPath } from './repository.ts'
@@ -51,7 +51,10 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
  */
 function readRemoteRelease(object: KubernetesObject, project: Project): Application {
   const resolve = ({ find, repository }: Context): Application => {
-    const { remote, template } = findChartSource(object, title => find(title) ?? repository.fluxSourceFor(title))
+    const { remote, template } = findChartSource(
+      object,
+      reference => find(reference.key) ?? repository.fluxSourceFor(reference),
+    )
     const root = project.downloads.folderOf(remote)
     const chart =
       root === undefined
@@ -62,7 +65,7 @@ function readRemoteRelease(object: KubernetesObject, project: Project): Applicat
     const inputs = inputsOfRelease(object, remote?.type === 'chart' ? remote : undefined, { find, repository })
     return withoutChart(object, { remote: root === undefined ? remote : undefined, inputs })
   }
-  return { ...withoutChart(object), needs: [titleOfChartSource(object), ...listValuesSources(object)], resolve }
+  return { ...withoutChart(object), needs: [readChartReference(object).key, ...listValuesSources(object)], resolve }
 }
 
 const describeReleaseObject = (object: KubernetesObject) => ({
@@ -92,7 +95,7 @@ function inputsOfRelease(
         versionInput(template.text('version')),
         ...fieldInputs(release, template.path, ['chart', 'sourceRef']),
         ...fieldInputs(release, ['spec'], ['chartRef']),
-        ...repository.inputsOfSource(titleOfChartSource(release)),
+        ...repository.inputsOfSource(readChartReference(release)),
       ]
   return [
     ...source,
@@ -123,6 +126,7 @@ function withoutChart(
 ): Application {
   const reason = `the chart of ${formatDeployerTitle(object)} (not in these files)`
   return toGapApplication(describeReleaseObject(object), {
+    id: `chart ${formatDeployerTitle(object)}`,
     reason,
     cause: { type: 'remote', source: remote },
     scope: scopeOfDestination(readTargetNamespace(object)),

@@ -52,6 +52,7 @@ export function* withApplications(deployment: Deployment, tools: () => Tools, re
 /** Only an entry point follows the applications that a chart prints. */
 const toUnfollowedGap = ({ gap, title, object }: Application): Gap =>
   gap ?? {
+    id: `unreached ${title}`,
     reason: `the objects of ${title} (no entry point reaches it)`,
     cause: { type: 'unsupported' },
     scope: IN_DEPLOYMENT,

@@ -1,11 +1,12 @@
 import { isUnreadList } from '../../analyzers/objects.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import type { Gap } from '../../cluster/gap.ts'
+import type { Gap, GapScope } from '../../cluster/gap.ts'
 import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
+import { findTemplateKinds } from '../charts/template-kinds.ts'
 import { fieldInputs } from '../gap-inputs.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Build, readObjectName } from '../kustomize/resource.ts'
@@ -30,7 +31,12 @@ export function readApplications(object: KubernetesObject, reading: Reading): Ap
   const applications = readApplicationsByKind(object, reading)
   if (!object.document.template) return applications
   const reason = `the objects of ${formatDeployerTitle(object)} (a template that is not rendered)`
-  const gap: Gap = { reason, cause: { type: 'unsupported' }, scope: IN_DEPLOYMENT }
+  const gap: Gap = {
+    id: `template ${formatDeployerTitle(object)}`,
+    reason,
+    cause: { type: 'unsupported' },
+    scope: IN_DEPLOYMENT,
+  }
   return applications.map(({ title, cluster, ...application }) =>
     toGapApplication({ object, title, cluster }, application.gap ?? gap),
   )
@@ -82,7 +88,12 @@ function readDeepList(object: KubernetesObject): Application[] {
   return [
     toGapApplication(
       { object, title, cluster: '' },
-      { reason: `the objects of ${title} (nested too deeply)`, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES },
+      {
+        id: `list ${object.uri}`,
+        reason: `the objects of ${title} (nested too deeply)`,
+        cause: { type: 'limit' },
+        scope: IN_ALL_NAMESPACES,
+      },
     ),
   ]
 }
@@ -93,6 +104,7 @@ function readOperatorBundle(object: KubernetesObject): Application[] {
   const title = `ClusterServiceVersion ${readObjectName(object).name.replace(/\.v?\d+\.\d.*/, '')}`
   const inputs = fieldInputs(object, ['spec', 'install', 'spec'], ['permissions', 'clusterPermissions'])
   const gap: Gap = {
+    id: `permissions ${title}`,
     reason: `the permissions in ${title} (not evaluated)`,
     cause: { type: 'unsupported' },
     scope: { ...IN_DEPLOYMENT, kinds: ROLES_AND_BINDINGS, accounts },
@@ -106,20 +118,38 @@ const POLICY_KINDS = [...NETWORK_POLICY_KINDS, ...ROLES_AND_BINDINGS]
 const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
   kind === 'ResourceSet' && apiVersion?.startsWith('fluxcd.controlplane.io/') === true
 
-/**
- * The Flux Operator fills a ResourceSet in with inputs from the cluster, so its roles and policies are a gap. If it has a
- * Kustomization, that can apply objects of any kind.
- */
+/** Objects of these kinds make Flux apply objects of any kind. */
+const INSTALLER_KINDS = ['Kustomization', 'HelmRelease', 'ResourceSet']
+
+/** The Flux Operator fills a ResourceSet in with inputs from the cluster, so the roles and policies that it can apply are a gap. */
 function readResourceSet(object: KubernetesObject): Application[] {
-  const hasKind = (kind: string) => new RegExp(`kind["']?: *["']?${kind}\\b`).test(object.document.text)
-  const kinds = hasKind('Kustomization') ? POLICY_KINDS : POLICY_KINDS.filter(hasKind)
+  const spec = readSpec(object)
+  const template = spec.text('resourcesTemplate')
+  const ofTemplate = template === '' ? [] : (findTemplateKinds(template) ?? INSTALLER_KINDS)
+  const written = [...spec.structs('resources').map(resource => resource.text('kind')), ...ofTemplate]
+  const isInstaller = (kind: string) => INSTALLER_KINDS.includes(kind) || !/^\w+$/.test(kind)
+  const kinds = written.some(isInstaller) ? POLICY_KINDS : POLICY_KINDS.filter(kind => written.includes(kind))
   const title = formatDeployerTitle(object)
   const gap: Gap = {
+    id: `objects ${title}`,
     reason: `the objects of ${title} (not evaluated)`,
     cause: { type: 'unsupported' },
-    scope: { ...IN_ALL_NAMESPACES, kinds },
+    scope: { ...(template === '' ? scopeOfResources(spec.structs('resources')) : IN_ALL_NAMESPACES), kinds },
   }
   return kinds.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
+}
+
+/** The namespace into which all resources of a ResourceSet install, if they name a single one. */
+function scopeOfResources(resources: readonly StructReader[]): GapScope {
+  const namespaces = resources
+    .filter(resource => [...INSTALLER_KINDS, ...POLICY_KINDS].includes(resource.text('kind')))
+    .map(
+      resource =>
+        structAt(resource, 'spec').text('targetNamespace') || structAt(resource, 'metadata').text('namespace'),
+    )
+  const [namespace = '', ...others] = new Set(namespaces)
+  const canMove = resources.some(resource => ['Kustomization', 'ResourceSet'].includes(resource.text('kind')))
+  return others.length > 0 || canMove ? IN_ALL_NAMESPACES : scopeOfDestination(namespace, IN_ALL_NAMESPACES)
 }
 
 /**
@@ -151,6 +181,7 @@ function readGenerationGap(generation: StructReader, policy: KubernetesObject, t
   const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
   const types = structAt(generation, 'data', 'spec').texts('policyTypes')
   return {
+    id: `generated ${title}`,
     reason: `the objects that ${title} generates`,
     cause: { type: 'generation' },
     scope: {

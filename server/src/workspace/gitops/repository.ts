@@ -31,9 +31,9 @@ export interface Repository {
   /** Whether the path of an object in another folder leads to this one, or to a folder around it. */
   isTarget(folder: string): boolean
   /** For a source that the deployment lacks: one of that kind and name in any file, if all of these agree. */
-  fluxSourceFor(title: string): KubernetesObject | undefined
+  fluxSourceFor(reference: SourceReference): KubernetesObject | undefined
   /** The addresses and revisions of all sources of that kind and name. */
-  inputsOfSource(title: string): GapInput[]
+  inputsOfSource(reference: SourceReference): GapInput[]
 }
 
 /** `root` is a result of `resolvePath`, and must not be decoded again. */
@@ -315,13 +315,21 @@ function indexFluxSources(objects: readonly KubernetesObject[]): Pick<Repository
     objects.filter(({ apiVersion }) => apiVersion?.startsWith('source.toolkit.fluxcd.io/')),
     source => `${source.kind} ${readObjectName(source).name}`,
   )
-  const findSources = (title: string) => sourcesByName.get(title.replace(/ .*\//, ' ')) ?? []
+  const findSources = ({ kind, name }: SourceReference) => sourcesByName.get(`${kind} ${name}`) ?? []
   return {
-    inputsOfSource: title =>
-      findSources(title).flatMap(source => fieldInputs(source, ['spec'], ['url', 'ref', 'chart', 'version'])),
-    fluxSourceFor(title) {
-      const candidates = findSources(title).filter(isFluxSource)
+    inputsOfSource: reference =>
+      findSources(reference).flatMap(source => fieldInputs(source, ['spec'], ['url', 'ref', 'chart', 'version'])),
+    fluxSourceFor(reference) {
+      const candidates = findSources(reference).filter(isFluxSource)
       return distinctBy(candidates, serializeLocation).length === 1 ? candidates[0] : undefined
     },
   }
+}
+
+/** A reference to a Flux source, such as a GitRepository. */
+export interface SourceReference {
+  kind: string
+  name: string
+  /** Finds the source among the objects of a cluster: "GitRepository flux-system/apps". */
+  key: string
 }

@@ -10,9 +10,10 @@ import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
-import { IN_ALL_NAMESPACES, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
 import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { changeFieldAt } from '../../objects/changed-tree.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
@@ -73,9 +74,13 @@ interface Changes {
   hasUnreadPatch: boolean
 }
 
+/** The objects that each folder in "transformers" builds, by its path. */
+type BuiltTransformers = ReadonlyMap<string, readonly KubernetesObject[]>
+
 /** The items of one field of a kustomization. Flux and Argo CD append their own patches to those in the file. */
-function* listPatches(kustomization: Kustomization, key: string, project: Project) {
-  if (project.kustomizationAt(kustomization.folder)) yield* readPatches(kustomization, key, project)
+function* listPatches(kustomization: Kustomization, key: string, project: Project, built?: BuiltTransformers) {
+  const sources = { ...project, builtAt: (path: string) => built?.get(path) }
+  if (project.kustomizationAt(kustomization.folder)) yield* readPatches(kustomization, key, sources)
   if (kustomization.edit && key === 'patches')
     yield* readPatches(kustomization.edit, key, project, kustomization.edit.patches)
 }
@@ -84,11 +89,11 @@ function* listPatches(kustomization: Kustomization, key: string, project: Projec
  * Turns a kustomization's patches and renamings into steps in kustomize's order. They form two stages, because
  * replacements run between them and need all resources at once.
  */
-function readChanges(kustomization: Kustomization, project: Project): Changes {
+function readChanges(kustomization: Kustomization, project: Project, transformers: BuiltTransformers): Changes {
   let hasUnreadPatch = false
   const stepsOf = (changes: Record<string, typeof applyPatch>) =>
     Object.entries(changes).flatMap(([key, apply]) =>
-      Array.from(listPatches(kustomization, key, project), patch => {
+      Array.from(listPatches(kustomization, key, project, key === 'transformers' ? transformers : undefined), patch => {
         hasUnreadPatch ||= patch.isUnread === true && !patch.item.given('target')
         return (resource: Resource) => apply(resource, patch, kustomization.folder)
       }),
@@ -143,7 +148,8 @@ function findFailures(
   mergePatches: readonly Patch[],
 ): Gap[] {
   const missing = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, kustomization.folder)
-  const applied = after.filter(({ optional }) => optional === undefined)
+  // An unknown change can rename an object.
+  const applied = after.filter(({ optional, object }) => optional === undefined && object.changedBy === undefined)
   const repeated = [...groupBy(applied, identifyInBuild)].flatMap(([identity, [first, second]]) =>
     identity !== undefined && first && second ? `${first.object.kind} ${readObjectName(first.object).name}` : [],
   )
@@ -151,10 +157,16 @@ function findFailures(
     ...(missing === undefined ? [] : [`a patch is for ${missing}, which it does not have`]),
     ...repeated.map(title => `it has ${title} twice`),
   ]
-  const title = formatFolderTitle(kustomization.folder)
+  const { folder } = kustomization
   return causes
     .slice(0, 1)
-    .map(cause => createGapForSource(`${title}, which kustomize rejects (${cause})`, { type: 'failure' }))
+    .map(mistake =>
+      createGapForSource(
+        `${formatFolderTitle(folder)}, which kustomize rejects (${mistake})`,
+        { type: 'rejected', folder, mistake },
+        { ...IN_DEPLOYMENT, kinds: [] },
+      ),
+    )
 }
 
 /** kustomize does not know the scope of a custom resource, so copies that it moves to different namespaces are not the same. */
@@ -199,11 +211,11 @@ function findSyntaxError({ folder, object }: Kustomization, project: Project): G
   const [problem] = project.kustomizationAt(folder) && !object.document.template ? object.document.problems : []
   if (!problem) return undefined
   const place = `${formatFolderTitle(resolvePath(object.uri))}:${object.toRange(problem).start.line + 1}`
-  return createGapForSource(
-    `${place}, which is invalid YAML (${problem.message})`,
-    { type: 'failure' },
-    IN_ALL_NAMESPACES,
-  )
+  const source = `${place}, which is invalid YAML (${problem.message})`
+  return {
+    ...createGapForSource(source, { type: 'failure' }, IN_ALL_NAMESPACES),
+    id: `invalid ${folder} ${problem.message}`,
+  }
 }
 
 /** What a kustomization does to objects that are not known. */
@@ -234,7 +246,7 @@ export function listInputsOfUnknownChanges(kustomization: Kustomization, { fileA
 const withGap = (build: Build, gap: Gap): Build => ({ ...build, gaps: [...build.gaps, gap] })
 
 const removeDuplicateGaps = (gaps: readonly Gap[]): Gap[] =>
-  distinctBy(gaps, gap => JSON.stringify([gap.reason, gap.scope.namespaces, remoteSourceOf(gap)]))
+  distinctBy(gaps, gap => JSON.stringify([gap.id, gap.scope.namespaces, remoteSourceOf(gap)]))
 
 /** What all builds of one snapshot share. */
 interface Builder {
@@ -305,7 +317,26 @@ function* buildOnTop(
       ? yield* buildOnTop(accumulated, component, { parents: chain, isAlone: false }, builder)
       : withGap(accumulated, createMissingGap(path))
   }
-  return yield* applyChanges(accumulated, kustomization, isAlone, builder)
+  return yield* applyChanges(accumulated, kustomization, { parents: chain, isAlone }, builder)
+}
+
+/** Builds the items of "transformers" that are kustomizations. A folder with a gap is left out, and counts as unread. */
+function* buildTransformers(
+  kustomization: Kustomization,
+  chain: readonly string[],
+  builder: Builder,
+): Task<BuiltTransformers> {
+  const built = new Map<string, readonly KubernetesObject[]>()
+  for (const path of kustomization.patches) {
+    const inner = builder.project.kustomizationAt(path)
+    const build = inner && (yield* buildOnce(inner, chain, builder))
+    if (!build || build.gaps.length > 0 || build.unreadPatchIn !== undefined) continue
+    built.set(
+      path,
+      build.resources.flatMap(({ object, optional }) => (optional === undefined ? object : [])),
+    )
+  }
+  return built
 }
 
 /** All that a kustomization includes and generates, before its components and patches. undefined if there is no room for it. */
@@ -362,12 +393,18 @@ function includeRemote(gap: Gap, project: Project): Build {
 function* applyChanges(
   before: Build,
   kustomization: Kustomization,
-  isAlone: boolean,
-  { project, reuse }: Builder,
+  { parents, isAlone }: Inclusion,
+  builder: Builder,
 ): Task<Build> {
-  const inputs = [kustomization, ...kustomization.patches.flatMap(project.documentsAt)]
+  const { project, reuse } = builder
+  const transformers = yield* buildTransformers(kustomization, parents, builder)
+  const inputs = [
+    kustomization,
+    ...kustomization.patches.flatMap(project.documentsAt),
+    ...[...transformers.values()].flat(),
+  ]
   const changes = (kustomization.edit?.reuse ?? reuse)(`changes ${kustomization.folder}`, inputs, () =>
-    readChanges(kustomization, project),
+    readChanges(kustomization, project, transformers),
   )
   const patched = yield* runStage(changes.first, before.resources)
   const replaced = changes.replacements.reduce(

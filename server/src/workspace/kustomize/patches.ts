@@ -38,17 +38,27 @@ export interface Patch {
   at: Path
 }
 
+interface PatchSources extends Pick<Project, 'documentsAt' | 'read'> {
+  /** The objects that the kustomization in a folder builds. */
+  builtAt?(path: string): readonly KubernetesObject[] | undefined
+}
+
 /** The patches in one field of a kustomization. Many items can name the same large file, so they are read one by one. */
 export function* readPatches(
   { object }: Pick<Kustomization, 'object'>,
   key: string,
-  project: Pick<Project, 'documentsAt' | 'read'>,
+  project: PatchSources,
   list = createReader(object.root, []),
 ): Generator<Patch> {
   for (const { node, path } of list.items(key)) {
     const item = createReader(node, path)
     const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
     const isInline = /[:\n]/.test(text)
+    const built = isInline ? undefined : project.builtAt?.(resolvePath(object.uri, `../${text}`))
+    if (built) {
+      for (const builtObject of built) yield { root: builtObject.root, item, object: builtObject, at: [] }
+      continue
+    }
     const documents = isInline ? parseInlinePatch(text, object, path) : readPatchFile(text, object, project)
     // An editor keeps files without supported objects as empty texts. As patches, they only matter with a target.
     if (documents.every(({ document }) => document.text === '')) {

@@ -44,6 +44,7 @@ export interface Build {
 }
 
 export const createGapForSource = (source: string, cause: GapCause, scope = IN_DEPLOYMENT): Gap => ({
+  id: `source ${source}`,
   reason: `the objects from ${source}`,
   cause,
   scope,
@@ -111,6 +112,7 @@ export const gapsOfUnread = (file: ChartFile | undefined): Gap[] =>
 
 const unreadGap = memoizeByObject(
   ({ path, unreadReason }: ChartFile): Gap => ({
+    id: `unread ${path}`,
     reason: `${path.split('/').slice(-2).join('/')}, which was not read (${unreadReason})`,
     cause: { type: 'unread' },
     // An unread manifest can have any object. An unread link to a folder more likely leads to the output of a build.

@@ -1,4 +1,4 @@
-import { formatDependsOnLines, formatDeploymentLines, LIST_IS_FOR } from '../../../api/answer-notes.ts'
+import { formatDependsOnLines, formatDeploymentLines } from '../../../api/answer-notes.ts'
 import type { Reach, ReachSide } from '../../../api/reach.ts'
 import { listVerdictDependencies } from '../words.ts'
 
@@ -28,7 +28,7 @@ export function reachNotes(reach: Reach, missing: Missing): string[] {
 export function splitPageNotes(reach: Reach, notes: readonly string[]): { notes: string[]; deploymentNotes: string[] } {
   const { needsDownload: _, ...about } = reach
   const folded = formatDeploymentLines(about)
-  const namesDeployments = reach.notes.some(note => note.startsWith(LIST_IS_FOR))
+  const namesDeployments = reach.notShown !== undefined
   return {
     notes: notes.filter(note => !folded.includes(note)),
     deploymentNotes: namesDeployments ? formatDeploymentLines({ ...about, deployments: [] }) : folded,

@@ -1,0 +1,241 @@
+/** Compares one cluster, or one standalone policy, before and after a change. */
+
+import type { Analyzer } from '../../analyzers/analyzer.ts'
+import type { Compared, DiffDraft, EntryDraft } from '../../analyzers/diff.ts'
+import { analyzers } from '../../analyzers/index.ts'
+import type { Diff, DiffLocation, NotCompared } from '../../api/diff.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { EMPTY_CLUSTER, EMPTY_PART } from '../../cluster/cluster.ts'
+import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import {
+  type Cause,
+  createObjectChanges,
+  formatKindAndName,
+  mapVersions,
+  otherVersion,
+  VERSIONS,
+  type Versions,
+} from '../../objects/changes.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { isChart } from '../../workspace/charts/chart-deployment.ts'
+import { admittedPolicies, validatePolicies } from '../../workspace/choice/admitted.ts'
+import { type ChosenCluster, joinDeployments } from '../../workspace/choice/chosen-cluster.ts'
+import { listPolicyKinds } from '../../workspace/choice/contents.ts'
+import { getClusterPart, placeInNamespace, policyObjects } from '../../workspace/cluster.ts'
+import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { type ChangedGap, findChangedGaps, isOfHalfDownloadedChart, withBuildFailures } from './changed-gaps.ts'
+import { findChangedAddresses } from './changed-sources.ts'
+import type { ClusterPair } from './cluster-pairs.ts'
+import { type ChangedLine, findHiddenChanges } from './hidden-changes.ts'
+import { findJoinedPairs } from './joined-pairs.ts'
+import { createLocator, createPlacer } from './locate.ts'
+import { joinDiffs, keepNewEntries } from './merge.ts'
+import { findChangedCopies } from './repeated-objects.ts'
+import type { DiffSettings } from './settings.ts'
+import type { StandalonePair } from './standalone-pairs.ts'
+import { findUnusedDeployerFields } from './unused-fields.ts'
+
+/** With the number of policies that kube-apiserver rejects after the change. */
+export type ClusterDiff = Partial<Diff> & { rejectedCount: number }
+
+/**
+ * Compares one cluster before and after, with each analyzer whose objects changed. Changes inside gaps are listed as
+ * not compared, and a changed object that kube-apiserver rejects gets a note.
+ */
+export function* diffCluster(
+  snapshots: Versions<Snapshot>,
+  pair: ClusterPair,
+  settings: DiffSettings,
+): Task<ClusterDiff> {
+  const candidates = mapVersions(version => joinDeployments(snapshots[version], pair[version], pair.parts ?? []))
+  const { deployment } = settings
+  const givenNamespace =
+    pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
+  const namespace = givenNamespace ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
+  const objects = mapVersions(version =>
+    Array.from(candidates[version].sources.keys(), object => placeInNamespace(object, namespace)),
+  )
+  const changes = createObjectChanges(objects)
+  const compared = yield* mapTask(affectedAnalyzers(candidates, snapshots.after), analyzer =>
+    compareWithAnalyzer(analyzer, candidates, { ...settings, namespace }, { changes, except: pair.except ?? [] }),
+  )
+  const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
+  const { toEntry, deploymentOf, locationOf, assumptions } = createPlacer(snapshots, candidates, settings)
+  const gaps = findChangedGaps(snapshots, pair, changes)
+  const ofAnalyzers = drafts
+    .flatMap(draft => draft.notCompared ?? [])
+    .map(omission => ({ ...omission, deployment: deploymentOf(omission.cause.object) }))
+  const unevaluated = [
+    ...findChangedAddresses(objects, changes, pair.after, snapshots.after),
+    ...findUnusedDeployerFields(objects.after, changes),
+    ...findChangedCopies(pair, snapshots.after),
+  ].map(({ object, reason }) => ({
+    deployment: deploymentOf(object),
+    reason,
+    cause: changes.causes([{ version: 'after', object, path: object.path }])[0],
+  }))
+  const place = <Entry>(entries: readonly EntryDraft<Entry>[]) =>
+    entries
+      .filter(({ causes }) => !isOfHalfDownloadedChart(causes[0], gaps, changes, snapshots[causes[0].version]))
+      .map(draft => withBuildFailures(toEntry(draft), draft.causes[0], gaps, changes))
+  return {
+    permissions: place(drafts.flatMap(draft => draft.permissions ?? [])),
+    connections: place(drafts.flatMap(draft => draft.connections ?? [])),
+    drivers: place(drafts.flatMap(draft => draft.drivers ?? [])),
+    notCompared: [...ofAnalyzers, ...gaps, ...unevaluated].map(gap => toNotCompared(gap, locationOf)),
+    assumptions: assumptions(),
+    rejectedCount: compared.flatMap(({ rejected }) => rejected).length,
+    notes: compared
+      .flatMap(({ rejected }) =>
+        rejected.filter(object => changes.isChanged('after', placeInNamespace(object, namespace))),
+      )
+      .map(
+        object =>
+          `kube-apiserver rejects ${formatKindAndName(object)}, so it counts as missing. "whichrule check" shows why.`,
+      )
+      .concat(drafts.flatMap(draft => draft.notes ?? [])),
+  }
+}
+
+const toNotCompared = (
+  { deployment, reason, cause, isError, needsDownload, dependency }: ChangedGap,
+  locate: (cause: Cause) => DiffLocation,
+): NotCompared => ({
+  deployment,
+  reason,
+  ...(cause && { location: locate(cause) }),
+  ...(dependency !== undefined && { dependency }),
+  ...(isError && { isError: true }),
+  ...(needsDownload && { needsDownload: true }),
+})
+
+/**
+ * The analyzers whose answers can have changed. A changed binding cannot change a connection, and comparing all
+ * connections of a large cluster takes seconds.
+ */
+function affectedAnalyzers(clusters: Versions<ChosenCluster>, { reader }: Snapshot): readonly Analyzer[] {
+  const gaps = mapVersions(version =>
+    clusters[version].deployments.flatMap(deployment => deployment.gaps.map(({ id }) => id)).join(),
+  )
+  if (gaps.before !== gaps.after) return analyzers
+  const objects = mapVersions(version => {
+    const { sources, deployments } = clusters[version]
+    return new Set([...sources.keys(), ...deployments.flatMap(({ embedded = [] }) => embedded)])
+  })
+  const changed = VERSIONS.flatMap(version =>
+    [...objects[version]].filter(object => !objects[otherVersion(version)].has(object)),
+  )
+  const canAffect = (analyzer: Analyzer, object: KubernetesObject) => {
+    const owner = reader.policyOf(object)?.analyzer
+    if (owner === undefined) return object.kind !== 'ConfigMap' && getClusterPart(object) !== EMPTY_PART
+    return owner === analyzer || listPolicyKinds(analyzer.id).includes(object.kind ?? '')
+  }
+  return analyzers.filter(analyzer => changed.some(object => canAffect(analyzer, object)))
+}
+
+/**
+ * Runs one analyzer's diff on the policies that kube-apiserver accepts in each version. Also returns those that it now
+ * rejects.
+ */
+function* compareWithAnalyzer(
+  analyzer: Analyzer,
+  candidates: Versions<ChosenCluster>,
+  settings: DiffSettings & { namespace: string },
+  common: Pick<Compared, 'changes' | 'except'>,
+) {
+  if (!analyzer.questions.diff || !analyzer.storage) return { draft: {}, rejected: [] }
+  const { namespace } = settings
+  const server = resolveServerSettings(settings)
+  for (const version of VERSIONS) yield* validatePolicies(candidates[version].read(), analyzer, server)
+  const stored = mapVersions(version => admittedPolicies(candidates[version].read(), analyzer, server))
+  yield
+  const versions = mapVersions(version => {
+    const cluster = stored[version].accepted.appliedTo(namespace)
+    return { objects: cluster.memo(policyObjects), context: { ...server, cluster: cluster.manifests } }
+  })
+  return { draft: yield* analyzer.questions.diff({ ...versions, ...common }), rejected: stored.after.rejected }
+}
+
+/**
+ * Adds to the `plain` diff of a cluster the changes in disabled templates and files. They are compared with values that enable
+ * them.
+ */
+export function* addDisabledChanges(
+  snapshots: Versions<Snapshot>,
+  pair: ClusterPair,
+  plain: ClusterDiff,
+  settings: DiffSettings,
+): Task<Diff> {
+  const diffs: Partial<Diff>[] = [plain]
+  const { switched, notCompared } = yield* findHiddenChanges(snapshots, pair)
+  const broken: ChangedLine[] = []
+  for (const switchedPair of switched) {
+    const diff = yield* diffWithJoined(snapshots, { ...pair, ...switchedPair }, settings)
+    const { place } = switchedPair
+    if (place && isBrokenByValues(diff, plain)) broken.push(place)
+    else diffs.push(keepNewEntries(joinDiffs([diff]), joinDiffs(diffs), [switchedPair.condition]))
+  }
+  const firstOfEachFile = distinctBy(broken, ({ path }) => path)
+  return joinDiffs([...diffs, { notCompared: [...notCompared, ...firstOfEachFile.map(asNotCompared)] }])
+}
+
+/**
+ * Compares a cluster, and again with the other deployments that its changes concern. They may not be applied, so they
+ * only add entries, and never hide one.
+ */
+export function* diffWithJoined(
+  snapshots: Versions<Snapshot>,
+  pair: ClusterPair,
+  settings: DiffSettings,
+): Task<ClusterDiff> {
+  const alone = yield* diffCluster(snapshots, pair, settings)
+  let diff = joinDiffs([alone])
+  for (const joinedPair of settings.deployment === undefined ? yield* findJoinedPairs(snapshots, pair, settings) : []) {
+    const joined = joinDiffs([yield* diffCluster(snapshots, joinedPair, settings)])
+    // A note such as "no binding in these files grants it" may no longer be true.
+    const notes = diff.notes.filter(note => joined.notes.includes(note))
+    diff = joinDiffs([{ ...diff, notes }, keepNewEntries(joined, diff, [])])
+  }
+  return { ...diff, rejectedCount: alone.rejectedCount }
+}
+
+/** A template that prints its values as they are needs real ones. The entries would only be about those that were made up. */
+function isBrokenByValues(switched: ClusterDiff, plain: ClusterDiff): boolean {
+  const errorsIn = ({ notCompared = [] }: ClusterDiff) => notCompared.filter(({ isError }) => isError).length
+  return switched.rejectedCount > plain.rejectedCount || errorsIn(switched) > errorsIn(plain)
+}
+
+const asNotCompared = ({ deployment, path, line }: ChangedLine): NotCompared => ({
+  deployment,
+  reason: `${path}:${line}, whose effect depends on values that are not known`,
+})
+
+/**
+ * Compares two versions of a policy that is not applied to a cluster, such as an audit policy. Either can be missing.
+ */
+export function* diffStandalone(
+  { analyzer, deployment, ...pair }: StandalonePair,
+  settings: DiffSettings,
+  except: Compared['except'] = [],
+): Task<Partial<Diff>> {
+  const objects = mapVersions(version => (pair[version] ? [pair[version]] : []))
+  const versions = mapVersions(version => ({
+    objects: objects[version],
+    context: {
+      version: resolveVersionRange(settings.kubernetesVersion, pair[version]).to,
+      gates: {},
+      cluster: EMPTY_CLUSTER,
+    },
+  }))
+  const changes = createObjectChanges(objects, () => '')
+  const { audit = [], notCompared = [] } = analyzer.questions.diff
+    ? yield* analyzer.questions.diff({ ...versions, changes, except })
+    : {}
+  const { toEntry, locationOf } = createLocator(() => deployment, settings)
+  return {
+    audit: audit.map(toEntry),
+    notCompared: notCompared.map(({ reason, cause }) => ({ deployment, reason, location: locationOf(cause) })),
+  }
+}

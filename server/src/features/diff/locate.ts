@@ -1,0 +1,54 @@
+/** Maps the causes of a diff entry to deployments and source ranges. */
+
+import type { EntryDraft } from '../../analyzers/diff.ts'
+import type { DiffLocation } from '../../api/diff.ts'
+import { memoize } from '../../base/memoize.ts'
+import { type Cause, formatKindAndName, VERSIONS, type Versions } from '../../objects/changes.ts'
+import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
+import { createRangeFinder } from '../../objects/ranges.ts'
+import { findOriginObjects, findSourcePaths } from '../../workspace/answers/alternatives.ts'
+import type { ChosenCluster } from '../../workspace/choice/chosen-cluster.ts'
+import { collectAssumptions } from '../../workspace/deployment.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+
+import type { DiffSettings } from './settings.ts'
+
+/** Gives drafts their deployments and ranges. */
+export function createPlacer(
+  snapshots: Versions<Snapshot>,
+  candidates: Versions<ChosenCluster>,
+  settings: DiffSettings,
+) {
+  const paths = new Set<string>()
+  const causes = new Set<KubernetesObject>()
+  const deploymentOf = memoize((object: KubernetesObject) => {
+    for (const origin of findOriginObjects([object], candidates.after)) causes.add(origin)
+    const [path = candidates.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
+      findSourcePaths([object], candidates[version]),
+    )
+    paths.add(path)
+    return snapshots.after.nameOf(path)
+  })
+  const assumptions = () =>
+    candidates.after.deployments.flatMap(deployment =>
+      paths.has(deployment.path) ? collectAssumptions(deployment, object => causes.has(object)) : [],
+    )
+  return { ...createLocator(deploymentOf, settings), deploymentOf, assumptions }
+}
+
+/** Turns the causes of a change into places in files. A removed object is located in the old version of its file. */
+export function createLocator(deploymentOf: (object: KubernetesObject) => string, { locate }: DiffSettings) {
+  const locationOf = memoize((cause: Cause): DiffLocation => {
+    const { object, at } = findWrittenPlace(cause.object, cause.at)
+    const isRemoved = cause.version === 'before'
+    const range = createRangeFinder(locate?.[cause.version](object) ?? object)(at)
+    return { uri: object.uri, range, object: formatKindAndName(cause.object), ...(isRemoved && { isRemoved }) }
+  })
+  const toEntry = <Entry>({ causes: [cause, ...others], owner, ...entry }: EntryDraft<Entry>) => ({
+    ...entry,
+    deployment: deploymentOf(owner ?? cause.object),
+    location: locationOf(cause),
+    relatedLocations: others.map(locationOf),
+  })
+  return { toEntry, locationOf }
+}

@@ -1,0 +1,54 @@
+/** Finds the deployments that add something to a cluster. Target selection and the diff share this search. */
+
+import type { Subject } from '../../analyzers/reads.ts'
+import { prefilter } from '../../base/prefilter.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
+import { canChartPrintKind } from '../charts/template-kinds.ts'
+import type { Deployment } from '../deployment.ts'
+import { deployForSubjects, inOtherNamespace } from './releases.ts'
+
+export interface RelatedSearch<Test> {
+  charts: readonly InstallableChart[]
+  /** The candidates that are built already. */
+  built: readonly Deployment[]
+  /** The kinds that can make a chart related. */
+  kinds: readonly string[]
+  /** They tell the namespace of a release. */
+  subjects: readonly Subject[]
+  choice: ReleaseChoice
+  /** Creates the test for a candidate. It gets all candidates, because a role in one can aggregate a role in another. */
+  createTest(candidates: readonly Deployment[]): Test
+}
+
+interface Related<Test> {
+  built: Deployment[]
+  releases: ChartDeployment[]
+  /** undefined if there was no candidate. */
+  test: Test | undefined
+}
+
+/** Tests each candidate. Of a chart, only the objects of `kinds` are tested, and a related chart is then rendered in full. */
+export function* findRelated<Test extends { isRelated(candidate: Deployment): boolean }>(
+  search: RelatedSearch<Test>,
+): Task<Related<Test>> {
+  const { built, subjects, choice } = search
+  const partialReleases = yield* renderKinds(search)
+  if (partialReleases.size + built.length === 0) return { built: [], releases: [], test: undefined }
+  const test = search.createTest([...built, ...partialReleases.values()])
+  const charts = [...partialReleases].flatMap(([chart, release]) => (test.isRelated(release) ? chart : []))
+  const releases = yield* mapTask(charts, chart => deployForSubjects(chart, subjects, choice))
+  return { built: built.filter(test.isRelated), releases, test }
+}
+
+const mayChartPrintKind = prefilter(canChartPrintKind)
+
+/** For each chart that can print one of the kinds, a default release with only the objects of those kinds. */
+function* renderKinds({ charts, kinds, subjects, choice }: RelatedSearch<unknown>) {
+  const releases = new Map<InstallableChart, ChartDeployment>()
+  for (const chart of kinds.length > 0 ? charts : []) {
+    if (!mayChartPrintKind(chart.chart, kinds)) continue
+    releases.set(chart, yield* chart.deploy({ ...inOtherNamespace(chart, subjects, choice), onlyKinds: kinds }))
+  }
+  return releases
+}
