@@ -1,5 +1,6 @@
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeByObject } from '../base/memoize.ts'
+import { prefilter } from '../base/prefilter.ts'
 import { hasUnknownVersion } from '../cluster/network-policy-kinds.ts'
 import { findNearestWord } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
@@ -35,8 +36,11 @@ const API_VERSION = /\bapiVersion\\*["']?\s*:\s*\\*["']?(?:(?:[\w.-]{1,253}\/)?v
 export const isLargeWithoutObjects = (text: string): boolean =>
   text.length > INPUT_LIMITS.smallFileBytes && !API_VERSION.test(text)
 
-/** false if no object in the text can be supported. A quick search for words, for files with many documents. */
-export function mayContainSupportedObject(
+/** false if no object in the text can be supported. It saves parsing in files with many documents. */
+export const mayContainSupportedObject = prefilter(hasWordsOfSupportedObject)
+
+/** Whether a text has a group, kind or field of a supported object. For text that cannot be parsed, this is a heuristic. */
+export function hasWordsOfSupportedObject(
   text: string,
   analyzers: readonly Analyzer[],
   settings: DetectionSettings = {},

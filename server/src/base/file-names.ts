@@ -1,5 +1,7 @@
 /** Which folders and files are read. The command line, the language server and the extension all decide it here. */
 
+import { prefilter } from './prefilter.ts'
+
 export const PACKAGES_FOLDER = 'node_modules'
 
 const SKIPPED_FOLDERS = ['.git', PACKAGES_FOLDER]
@@ -66,5 +68,6 @@ export const isGoSource = (path: string): boolean =>
 export const isSkippedByGo = (path: string): boolean => /(?:^|[/\\])(?:vendor|testdata|_[^/\\]*)[/\\]/.test(path)
 
 /** Whether a Go file is worth keeping. It is also true for a marker with a typo in one of its words. */
-export const mayHaveGoMarkers = (text: string): boolean =>
-  /builder:+ ?rbac|\+ ?k\w+:rbac|builder:\w+:groups=/i.test(text)
+export const mayHaveGoMarkers = prefilter((text: string) =>
+  /builder:+ ?rbac|\+ ?k\w+:rbac|builder:\w+:groups=/i.test(text),
+)

@@ -1,6 +1,6 @@
 /**
- * All limits of the engine. Hostile input may be slow, but it must not hang or exhaust memory. So its size is limited where
- * it enters, and the code after that has no limits of its own.
+ * The limits on the size of input and output. Hostile input may be slow, but it must not hang or exhaust memory, so its size
+ * is limited where it enters. Limits that copy Go or Kubernetes, guard a recursion or only affect layout are next to their code.
  */
 
 /** Above these, something is not read or not checked, and a problem or an answer says so. */

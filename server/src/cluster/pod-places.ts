@@ -1,3 +1,4 @@
+import { prefilter } from '../base/prefilter.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { createReader } from '../objects/struct-reader.ts'
 
@@ -26,16 +27,21 @@ export function findPodPath(object: KubernetesObject): readonly string[] | undef
   const builtIn = Object.hasOwn(POD_PLACES, kind) ? POD_PLACES[kind] : undefined
   if (builtIn?.groups.includes(groupOfApiVersion(apiVersion))) return builtIn.path
   // The group of a custom resource has a dot. Without one, this is a built-in kind in the wrong group.
-  return groupOfApiVersion(apiVersion).includes('.') && hasPodTemplate(object) ? ['spec', 'template'] : undefined
+  if (!groupOfApiVersion(apiVersion).includes('.')) return undefined
+  const key = POD_TEMPLATE_KEYS.find(candidate => hasPodTemplate(object, candidate))
+  return key === undefined ? undefined : ['spec', key]
 }
+
+/** The fields of a custom resource's spec that can have its pod template. */
+const POD_TEMPLATE_KEYS = ['template', 'podTemplate']
 
 /** Whether an object is a Pod or has a pod template, like a Deployment, an Argo Rollout or a DeploymentConfig. */
 export const isWorkload = (object: KubernetesObject): boolean => findPodPath(object) !== undefined
 
 /** A MachineDeployment also has a selector and a template with labels, but the spec in it is not that of a pod. */
-function hasPodTemplate({ root, path }: KubernetesObject): boolean {
+function hasPodTemplate({ root, path }: KubernetesObject, key: string): boolean {
   const spec = createReader(root, path).struct('spec')
-  const template = spec?.struct('template')
+  const template = spec?.struct(key)
   if (!spec || !template) return false
   const pod = template.struct('spec')
   if (pod?.given('containers')) return true
@@ -73,12 +79,13 @@ const WORDS = [
 ]
 
 /** false if no object in the text can be part of a cluster (cluster.ts): a quick search for words. */
-export const mayHaveClusterObjects = (text: string): boolean =>
-  KIND.test(text) || WORDS.some(word => text.includes(word)) || mayHoldPodTemplate(text)
+export const mayHaveClusterObjects = prefilter(
+  (text: string) => KIND.test(text) || WORDS.some(word => text.includes(word)) || mayHoldPodTemplate(text),
+)
 
 const WORKLOAD = new RegExp(`kind['"]?[ \\t]*:[ \\t]*['"]?(?:${Object.keys(POD_PLACES).join('|')})(?:List)?\\b`)
 
-export const mayHaveWorkloads = (text: string): boolean => WORKLOAD.test(text) || mayHoldPodTemplate(text)
+export const mayHaveWorkloads = prefilter((text: string) => WORKLOAD.test(text) || mayHoldPodTemplate(text))
 
 const mayHoldPodTemplate = (text: string): boolean =>
-  /\btemplate['"]?[ \t]*:/.test(text) && /\b(?:containers|selector)['"]?[ \t]*:/.test(text)
+  /\b(?:template|podTemplate)['"]?[ \t]*:/.test(text) && /\b(?:containers|selector)['"]?[ \t]*:/.test(text)

@@ -1,6 +1,7 @@
 /** The edits that grant missing permissions to one user. */
 
 import type { ApiRequest, GrantedRule, Request } from '../../../api/request.ts'
+import { prefilter } from '../../../base/prefilter.ts'
 import { listAnd, withoutPeriod } from '../../../base/wording.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -67,13 +68,15 @@ export function findPermissionObstacle(
     ...(parseServiceAccountUser(user) ? remediesForProgram(needs, grantee, grant) : []),
     ...remediesForRequests(needs, grantee, grant),
   ].map(remedy => ({ ...remedy, advice }))
-  return { ...obstacle, remedies, isPromising: text => needs.some(({ permission }) => canGrant(text, permission)) }
+  return { ...obstacle, remedies, isPromising: text => needs.some(({ permission }) => mayGrant(text, permission)) }
 }
 
 /** A part of a template helps if it has a rule for the resource, only adds verbs, binds a role, or widens the scope. */
-const canGrant = (text: string, { resource, verb, path }: RequestAttributes): boolean =>
-  [resource || path, 'roleRef', 'Cluster'].some(word => text.includes(word)) ||
-  (text.includes(verb) && !text.includes('resources'))
+const mayGrant = prefilter(
+  (text: string, { resource, verb, path }: RequestAttributes) =>
+    [resource || path, 'roleRef', 'Cluster'].some(word => text.includes(word)) ||
+    (text.includes(verb) && !text.includes('resources')),
+)
 
 function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: Grant): Remedy[] {
   const byRole = assignRulesToRoles(needs, grantee)
