@@ -93,6 +93,6 @@ function readClass(object: KubernetesObject, reader: StructReader, metadata: Obj
     parameters: reader.textMap('parameters'),
     mountOptions: reader.texts('mountOptions'),
     isDefault: metadata.annotations.get(IS_DEFAULT) === 'true',
-    incomplete: metadata.incomplete || reader.incomplete(),
+    incomplete: metadata.incomplete || metadata.hasUnknownAnnotations || reader.incomplete(),
   }
 }

@@ -16,8 +16,10 @@ export interface ObjectMeta {
   annotations: ReadonlyMap<string, string>
   finalizers: string[]
   ownerReferences: OwnerReference[]
-  /** A template may add fields or keys, or a part is unreadable. */
+  /** A template may add fields or keys, or a part is unreadable. Annotations do not count. */
   incomplete: boolean
+  /** The same for annotations. They are tracked apart, because charts put checksums and random values there. */
+  hasUnknownAnnotations: boolean
 }
 
 export interface OwnerReference {
@@ -34,7 +36,8 @@ export interface OwnerReference {
 
 /** `object` reads the object that has the metadata. */
 export function readObjectMeta(object: StructReader): ObjectMeta {
-  const reader = object.struct('metadata') ?? createReader(undefined, [...object.path, 'metadata'])
+  const createMetadataReader = () => object.struct('metadata') ?? createReader(undefined, [...object.path, 'metadata'])
+  const [reader, annotationReader] = [createMetadataReader(), createMetadataReader()]
   const meta = {
     path: reader.path,
     name: reader.text('name'),
@@ -42,12 +45,12 @@ export function readObjectMeta(object: StructReader): ObjectMeta {
     namespace: reader.text('namespace'),
     uid: reader.text('uid'),
     labels: reader.textMap('labels'),
-    annotations: reader.textMap('annotations'),
+    annotations: annotationReader.textMap('annotations'),
     finalizers: reader.texts('finalizers'),
     ownerReferences: reader.items('ownerReferences').map(readOwner),
   }
   const incomplete = object.incomplete() || reader.incomplete() || meta.ownerReferences.some(owner => owner.incomplete)
-  return { ...meta, incomplete }
+  return { ...meta, incomplete, hasUnknownAnnotations: annotationReader.incomplete() }
 }
 
 function readOwner({ node, path, index }: { node: Parameters<typeof createReader>[0]; path: Path; index: number }) {

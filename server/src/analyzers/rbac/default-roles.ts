@@ -51,7 +51,15 @@ function defaultRole(
   const [name = '', namespace = ''] = title.split('/').reverse()
   const labels = new Map([['kubernetes.io/bootstrapping', 'rbac-defaults']])
   if (above !== undefined) labels.set(`${AGGREGATE}${above}`, 'true')
-  const noMetadata = { path: [], generateName: '', uid: '', finalizers: [], ownerReferences: [], incomplete: false }
+  const noMetadata = {
+    path: [],
+    generateName: '',
+    uid: '',
+    finalizers: [],
+    ownerReferences: [],
+    hasUnknownAnnotations: false,
+    incomplete: false,
+  }
   const metadata = { ...noMetadata, name, namespace, labels, annotations: new Map<string, string>() }
   const common = { path: [], metadata, rules: [], incomplete: false }
   const model: AnyRole =

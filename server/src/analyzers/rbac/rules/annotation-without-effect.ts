@@ -85,7 +85,7 @@ const withoutPartner = defineCheck<RbacContext>()({
   },
   check({ model, object }, { report }) {
     const { metadata } = model
-    if (metadata.incomplete) return
+    if (metadata.incomplete || metadata.hasUnknownAnnotations) return
     const annotations = listRbacAnnotations(model)
     for (const { key, path } of annotations) {
       const needs = findKnownAnnotation(key)?.needs

@@ -19,6 +19,6 @@ const NAMES: readonly string[] = [...RBAC_KINDS, 'ServiceAccount']
 export function readGuardedObject(object: KubernetesObject): GuardedObject {
   const reader = createReader(object.root, object.path)
   const metadata = readObjectMeta(reader)
-  const incomplete = object.document.problems.length > 0 || metadata.incomplete
+  const incomplete = object.document.problems.length > 0 || metadata.incomplete || metadata.hasUnknownAnnotations
   return { kind: 'GuardedObject', of: object.kind ?? '', path: object.path, metadata, incomplete }
 }
