@@ -1,6 +1,8 @@
 import { memoizeByObject } from '../base/memoize.ts'
+import { hasUnknownChanges } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
 import { fieldsOf } from '../yaml/fields.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { createBranchFinder } from '../yaml/template/branches.ts'
 import { valueBelow } from '../yaml/template/written.ts'
 import type { Workload } from './workload.ts'
@@ -39,6 +41,12 @@ export function labelsOfRunningPods(
   const openKeys = conditionalKeys(workload)
   if (added.length > 0) return { labels: new Map([...workload.labels, ...added]), openKeys }
   return { labels: workload.labels, openKeys: [...openKeys, ...(VARYING.get(workload.kind) ?? [])] }
+}
+
+/** The labels whose values are a known prefix and a number, with that prefix. A CronJob names its Jobs NAME-MINUTES. */
+export function findNumberedLabels({ kind, name, labels, object }: Workload): Labels | undefined {
+  if (kind !== 'CronJob' || name === '' || hasPlaceholder(name) || hasUnknownChanges(object)) return undefined
+  return new Map(JOB_NAMES.filter(key => !labels.has(key)).map(key => [key, `${name}-`]))
 }
 
 function addedLabels({ kind, name }: Workload, podName: string | undefined): [string, string][] {

@@ -20,6 +20,8 @@ export interface Labeled {
   incomplete: boolean
   /** The labels that it may have or lack, whatever `labels` says. */
   openKeys?: readonly string[]
+  /** The open keys that it certainly has, with a value that is this prefix and an unknown number. */
+  numberedLabels?: Labels | undefined
 }
 
 /** Whether a selector matches, whatever the labels are that the files do not show. A template may add conditions to it. */
@@ -41,8 +43,11 @@ export function matchSelector(selector: LabelSelector, labeled: Labeled, isTempl
       (isTemplate && condition.incomplete)
     )
       isFilledIn = true
-    else if (labeled.openKeys?.includes(condition.key)) needed.push(condition)
-    else if (isOpenLabel && labeled.unknown) needed.push(condition)
+    else if (labeled.openKeys?.includes(condition.key)) {
+      const remaining = narrowRequirement(condition, labeled.numberedLabels?.get(condition.key))
+      if (remaining === false) return false
+      if (remaining !== true) needed.push(remaining)
+    } else if (isOpenLabel && labeled.unknown) needed.push(condition)
     else if (isOpenLabel) isFilledIn = true
     else if (!meetsRequirement(labeled.labels, condition)) return false
   }
@@ -52,6 +57,19 @@ export function matchSelector(selector: LabelSelector, labeled: Labeled, isTempl
     ...(needed.length > 0 ? [conditionOn(labeled, needed, isAsWritten)] : []),
     ...(isFilledIn ? dependsOnTemplate(isAsWritten) : []),
   ]
+}
+
+/** Decides a requirement on an open label if the prefix of its value is enough. Otherwise returns the undecided part. */
+function narrowRequirement(
+  requirement: SelectorRequirement,
+  prefix: string | undefined,
+): SelectorRequirement | boolean {
+  if (prefix === undefined) return requirement
+  const values = requirement.values.filter(
+    value => value.startsWith(prefix) && /^\d+$/.test(value.slice(prefix.length)),
+  )
+  if (values.length > 0) return { ...requirement, values }
+  return requirement.operator === 'NotIn' || requirement.operator === 'Exists'
 }
 
 const conditionsOf = memoizeByObject(

@@ -92,8 +92,14 @@ export function findRequirementUnmetByPod(
   selector: LabelSelector,
   api?: PolicyApi,
 ): FailedRequirement | undefined {
-  const unmet = findUnmetRequirement(withLabelsForApi(pod, api).labels, selector)
+  const unmet = findUnmetRequirement(withNumberedLabels(withLabelsForApi(pod, api)), selector)
   return unmet && { ...unmet, isDropped: api === 'cilium' && isDroppedByCilium(unmet.wanted.key) }
+}
+
+/** A pod's labels for a trace, including "job-name=backup-<number>". */
+function withNumberedLabels({ labels, numberedLabels }: PodEndpoint): Labels {
+  if (!numberedLabels) return labels
+  return new Map([...labels, ...Array.from(numberedLabels, ([key, prefix]) => [key, `${prefix}<number>`] as const)])
 }
 
 /** The first condition of a selector that these labels do not meet; undefined if they meet all. */

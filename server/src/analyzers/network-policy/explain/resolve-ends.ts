@@ -1,7 +1,7 @@
 import type { Connection, End, Entity } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { findNamedWorkload, findWorkloadByLabels, findWorkloadOfPod } from '../../../cluster/find-workload.ts'
-import { labelsOfRunningPods } from '../../../cluster/pod-labels.ts'
+import { findNumberedLabels, labelsOfRunningPods } from '../../../cluster/pod-labels.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { ContainerPort, Service, Workload } from '../../../cluster/workload.ts'
 import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
@@ -175,6 +175,7 @@ function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, c
     isNamespaceAssumed: isAssumedNamespace(namespace, cluster),
     labels: given ?? running?.labels ?? new Map(),
     openKeys: running?.openKeys ?? [],
+    numberedLabels: running && workload && findNumberedLabels(workload),
     ports: workload?.ports ?? [],
     portsKnown: workload !== undefined,
     podIPs: workload?.podIPs ?? [],
