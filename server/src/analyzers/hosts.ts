@@ -11,6 +11,9 @@ export const RULE_LISTS: readonly HostPlace[] = audit.ruleLists
 /** Where these objects name the Kubernetes version of their cluster. */
 export const VERSION_PLACES: readonly HostPlace[] = [...audit.versionPlaces, ...server.versionPlaces]
 
+/** The start of an audit policy's apiVersion. */
+export const AUDIT_API_PREFIX = audit.embeddedPolicyText
+
 /** Strings without one of these texts contain no supported objects. */
 export const EMBEDDED_TEXTS: readonly string[] = [audit.embeddedPolicyText, server.embeddedKind]
 

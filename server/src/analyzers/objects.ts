@@ -1,5 +1,6 @@
 import type { Range } from '../api/text.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
+import { prefilter } from '../base/prefilter.ts'
 import { type Minor, NEWEST } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { createKubernetesObject } from '../objects/object.ts'
@@ -13,7 +14,8 @@ import type { Path } from '../yaml/path.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import { searchedTextOf } from '../yaml/schemas.ts'
 import type { Item, MappingNode, Node, ScalarNode, Span } from '../yaml/tree.ts'
-import { EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LISTS, VERSION_PLACES } from './hosts.ts'
+import { findMappings } from '../yaml/walk.ts'
+import { AUDIT_API_PREFIX, EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LISTS, VERSION_PLACES } from './hosts.ts'
 
 /**
  * The objects of a document, of any kind: the document itself, or the items of a List; then policies that it contains as a
@@ -45,9 +47,28 @@ interface DocumentInFile {
 
 function objectsIn(place: DocumentInFile): KubernetesObject[] {
   const root = deref(place.document.root)
-  if (root?.type !== 'mapping') return []
-  const top = itemsOf({ root, path: [] }, place, 0, new Set())
-  return top.flatMap(object => [object, ...heldBy(object)])
+  if (!root) return []
+  const top = root.type === 'mapping' ? itemsOf({ root, path: [] }, place, 0, new Set()) : []
+  const objects = top.flatMap(object => [object, ...heldBy(object)])
+  if (!mayHaveAuditPolicy(searchedTextOf(place.document))) return objects
+  const knownRoots = new Set(objects.map(object => object.root))
+  return [...objects, ...findAuditPolicies(root, place).filter(policy => !knownRoots.has(policy.root))]
+}
+
+const mayHaveAuditPolicy = prefilter((text: string) => text.includes(AUDIT_API_PREFIX))
+
+/** The mappings with the apiVersion and kind of an audit policy, under any key. */
+function findAuditPolicies(root: Node, place: DocumentInFile): KubernetesObject[] {
+  return findMappings(root, isAuditPolicy).map(({ mapping, path }) => {
+    const clusterVersion = versionAround(root, path) ?? place.clusterVersion
+    return objectOf({ root: mapping, path }, { ...place, clusterVersion })
+  })
+}
+
+function isAuditPolicy(mapping: MappingNode): boolean {
+  if (kindOf(mapping) !== 'Policy' || !apiVersionOf(mapping)?.startsWith(AUDIT_API_PREFIX)) return false
+  // An object reference also has an apiVersion and a kind, next to a name.
+  return fieldOf(mapping, 'name') === undefined || fieldOf(mapping, 'rules') !== undefined
 }
 
 /** `typeMeta` is the apiVersion and kind of items without a kind, according to their list. */
@@ -186,6 +207,10 @@ function versionIn(host: Node | undefined): Minor | undefined {
   return undefined
 }
 
+/** The Kubernetes version that the document, or the item of a List, names around a path. */
+const versionAround = (root: Node | undefined, path: Path): Minor | undefined =>
+  versionIn(path[0] === 'items' ? nodeAt(root, path.slice(0, 2)) : root)
+
 /** kubectl's copy of the whole object. Its problems are also those of the object. */
 const COPY = 'kubectl.kubernetes.io/last-applied-configuration'
 
@@ -220,8 +245,7 @@ const objectsInString = (uri: string, at: StreamDocument, outerPath: Path, node:
   )
 
 function documentsInString(uri: string, at: StreamDocument, outerPath: Path, node: ScalarNode): DocumentInFile[] {
-  const { root } = at.document
-  const clusterVersion = versionIn(outerPath[0] === 'items' ? nodeAt(root, outerPath.slice(0, 2)) : root)
+  const clusterVersion = versionAround(at.document.root, outerPath)
   return parseEmbeddedDocuments(at, node).map(({ document, embedding }) => ({
     uri,
     index: at.index,

@@ -2,7 +2,7 @@ import type { HostPlace } from '../host-place.ts'
 
 const AUDIT_POLICY = { apiVersion: 'audit.k8s.io/v1', kind: 'Policy' }
 
-/** Objects with an embedded audit policy. A policy in a string is found by its content instead. */
+/** Objects with an embedded audit policy. Here it is found even if its header is missing or misspelled. */
 export const hosts: readonly HostPlace[] = [
   // Talos machine configuration, and the separate document since Talos 1.15.
   { path: ['cluster', 'apiServer', 'auditPolicy'], implied: AUDIT_POLICY },
