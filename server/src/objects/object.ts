@@ -7,6 +7,7 @@ import type { Embedding } from '../yaml/embedded.ts'
 import { spanOfPlace } from '../yaml/locate.ts'
 import type { Path, Place } from '../yaml/path.ts'
 import type { MappingNode, Span } from '../yaml/tree.ts'
+import { listScalarTexts } from '../yaml/walk.ts'
 
 /** One object in a file: a document, an item of a List, or a policy inside another object. */
 export interface KubernetesObject {
@@ -120,9 +121,11 @@ export const labelsAddedToSelectors = (object: KubernetesObject): ReadonlyMap<st
 export const listSelectorAdditions = ({ addedLabels = [] }: KubernetesObject): AddedLabels[] =>
   addedLabels.filter(({ to }) => to === 'selectors')
 
-/** The texts that an object is built from: its own, its patches, and the templates and values of its chart. */
-export const listSourceTexts = ({ document, patches = [], rendered }: KubernetesObject): string[] =>
-  [document, ...patches.map(({ object }) => object.document), ...(rendered?.documents() ?? [])].map(({ text }) => text)
+/** The keys and values that an object is built from: its own, and those of its patches, and the templates and values of its chart. */
+export const listSourceScalars = ({ document, patches = [], rendered }: KubernetesObject): string[] =>
+  [document, ...patches.map(({ object }) => object.document), ...(rendered?.documents() ?? [])].flatMap(({ root }) =>
+    listScalarTexts(root),
+  )
 
 /**
  * Objects are read again for each question. A document stays the same until it is edited, even if it moves. One

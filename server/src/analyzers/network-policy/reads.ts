@@ -11,9 +11,8 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
-import { deref } from '../../yaml/fields.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import type { Node } from '../../yaml/tree.ts'
+import { listMappings } from '../../yaml/walk.ts'
 import { type GapQuestion, type Reads, toPodsSubject } from '../reads.ts'
 
 export const networkPolicyReads: Reads = {
@@ -142,18 +141,23 @@ export const namesLabels = (policy: KubernetesObject, labels: Labels): boolean =
     )
 
 /** The requirements of each selector, wherever the policy's API has it. */
-function listSelectors({ root }: KubernetesObject) {
-  const nodes = new Set<Node | undefined>([root])
-  for (const node of nodes) {
-    if (node?.type === 'mapping') for (const { value } of node.entries) nodes.add(deref(value))
-    if (node?.type === 'sequence') for (const { value } of node.items) nodes.add(deref(value))
-  }
-  return [...nodes].flatMap(node => (node?.type === 'mapping' ? [readRequirements(createReader(node, []))] : []))
-}
+const listSelectors = ({ root }: KubernetesObject) =>
+  listMappings(root).map(mapping => readRequirements(createReader(mapping, [])))
 
 /** The kinds of the other objects that a policy refers to. */
-export const listReferredKinds = ({ document }: KubernetesObject): string[] =>
-  Object.entries(KINDS_BY_FIELD).flatMap(([field, kind]) => (document.text.includes(field) ? kind : []))
+export const listReferredKinds = (policy: KubernetesObject): string[] => policy.memo(readReferredKinds)
+
+function readReferredKinds({ root }: KubernetesObject): string[] {
+  const keys = new Set(listMappings(root).flatMap(mapping => createReader(mapping, []).keys()))
+  return Object.entries(KINDS_BY_FIELD).flatMap(([field, kind]) => (keys.has(field) ? kind : []))
+}
 
 /** The fields by which a policy of Cilium or for administrators refers to other objects. */
-const KINDS_BY_FIELD = { toServices: 'Service', cidrGroup: 'CiliumCIDRGroup', nodes: 'Node', Nodes: 'Node' }
+const KINDS_BY_FIELD = {
+  toServices: 'Service',
+  cidrGroupRef: 'CiliumCIDRGroup',
+  cidrGroupSelector: 'CiliumCIDRGroup',
+  nodes: 'Node',
+  fromNodes: 'Node',
+  toNodes: 'Node',
+}

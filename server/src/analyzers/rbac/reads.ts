@@ -8,6 +8,7 @@ import { canScopeHold, type Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
+import { listScalarTexts } from '../../yaml/walk.ts'
 import { type GapQuestion, isNamedSubject, type Reads, readLabelKeys } from '../reads.ts'
 import { CLUSTER_SCOPED, RBAC_KINDS } from './names.ts'
 
@@ -35,8 +36,8 @@ function canGrant({ scope, object }: Gap, { subjects, request }: GapQuestion): b
   if (scope.accounts) return named.some(({ type, name = '' }) => type === 'account' && scope.accounts?.includes(name))
   if (scope.namespaces.type === 'all') return true
   const namespaces = [askedNamespace, ...named.map(({ namespace }) => namespace)].flatMap(namespace => namespace || [])
-  // The values are not rendered, so this is only a search for the name in their text.
-  const text = object?.document.text ?? ''
+  // The values are not rendered, so this is only a search for the name in their keys and strings, which can contain YAML.
+  const text = listScalarTexts(object?.root).join('\n')
   const words = /\bsubjects\b/.test(text) ? text.split(/[\s"',[\]{}]+/) : []
   return canScopeHold(scope, { namespaces }) || named.some(({ name = '' }) => words.includes(name))
 }

@@ -3,7 +3,7 @@
 import { readPodSettings } from '../../../cluster/read-settings.ts'
 import type { Service, ServicePort, Workload } from '../../../cluster/workload.ts'
 import { editDistance } from '../../../kubernetes/nearest.ts'
-import { listSourceTexts } from '../../../objects/object.ts'
+import { listSourceScalars } from '../../../objects/object.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { protocolOfPort } from '../defaults.ts'
 import { verdictAtPort } from '../evaluate/decision.ts'
@@ -169,6 +169,6 @@ function admitsNobody(workload: Workload, target: PolicyInCluster): boolean {
 /** Whether a workload, its ConfigMaps or the values of its chart have the number, so that the program may listen on it. */
 function mentionsNumber(workload: Workload, number: string, { cluster }: PolicyInCluster): boolean {
   const settings = readPodSettings(workload, name => cluster.findConfigMap(workload.namespace, name))
-  const texts = [...listSourceTexts(workload.object), ...settings.map(({ text }) => text)]
+  const texts = [...listSourceScalars(workload.object), ...settings.map(({ text }) => text)]
   return texts.some(text => text.includes(number) && text.split(/\D+/).includes(number))
 }

@@ -3,6 +3,7 @@
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { canScopeHold, type Gap, remoteSourceOf } from '../../../cluster/gap.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
+import { listScalarTexts } from '../../../yaml/walk.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { EndClass } from './ends.ts'
 import type { Row } from './rows.ts'
@@ -58,7 +59,8 @@ export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
 /** A remote chart, unless its values have a selector, with which a policy can be about any pod. */
 const isSelfContained = memoizeByObject(
   (gap: Gap): boolean =>
-    remoteSourceOf(gap)?.type === 'chart' && !/\b(?:pod|endpoint)Selector\b/.test(gap.object?.document.text ?? ''),
+    remoteSourceOf(gap)?.type === 'chart' &&
+    !listScalarTexts(gap.object?.root).some(text => /\b(?:pod|endpoint)Selector\b/.test(text)),
 )
 
 /** The remote charts among these gaps that a pod can come from. A workload in the files comes from none. */

@@ -1,4 +1,5 @@
 import type { Minor } from '../../../kubernetes/version.ts'
+import { listScalarTexts } from '../../../yaml/walk.ts'
 import { type AnyRole, isRoleModel } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { type Annotation, readBucketAnnotation } from './annotation.ts'
@@ -58,7 +59,5 @@ export function hasLabelPermission({
   names,
 }: Pick<BucketContext, 'annotation' | 'target' | 'names'>): boolean {
   if (annotation) return true
-  const { document, root } = target.object
-  const text = document.text.slice(root.start, root.end)
-  return text.includes(names.group) || text.includes(names.annotation)
+  return listScalarTexts(target.object.root).some(text => text.includes(names.group) || text.includes(names.annotation))
 }
