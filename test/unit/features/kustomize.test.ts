@@ -117,7 +117,9 @@ describe('The namespace of a kustomization', () => {
     }
     assert.deepEqual(worst(files), [])
     assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:storage:operator'), true)
-    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:system:operator'), 'depends')
+    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:other:operator'), 'depends')
+    // The base writes this namespace, so it can be applied alone.
+    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:system:operator'), true)
   })
   it('does not replace the namespace of service accounts that it does not take in', () => {
     const other = OPERATOR.replace(ACCOUNT, '').replace('name: operator }]', 'name: operator, namespace: ci }]')

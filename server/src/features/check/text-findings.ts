@@ -1,7 +1,7 @@
 /** The problems of a document's text, which keep kubectl or kube-apiserver from reading its objects. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
-import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
+import { hasWordsOfSupportedObject } from '../../analyzers/find-analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
@@ -26,7 +26,7 @@ export function textFindings(place: StreamDocument, options: CheckOptions, analy
   // kube-apiserver only reads the first document of an audit policy, so a separator would not help there.
   const mayHaveSeveral = hasSupported
     ? analyzer.id !== 'audit-policy'
-    : mayContainSupportedObject(searchedTextOf(place.document), analyzers)
+    : hasWordsOfSupportedObject(searchedTextOf(place.document), analyzers)
   return mayHaveSeveral ? missingSeparatorFindings(place.document) : []
 }
 

@@ -1,5 +1,5 @@
 import type { CheckContext } from '../../analyzers/context.ts'
-import { findAnalyzer, mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
+import { findAnalyzer, hasWordsOfSupportedObject } from '../../analyzers/find-analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { schemaOfKind } from '../../analyzers/schemas.ts'
@@ -116,7 +116,7 @@ const hasKnownFields = ({ object, analyzer }: SupportedObject): boolean =>
   schemaOfKind(analyzer.id, NEWEST, analyzer.detection.schemaVariant?.(object)).properties !== undefined
 
 const unreadable = (uri: string, at: StreamDocument): Rejection[] =>
-  mayContainSupportedObject(at.document.text, STORED)
+  hasWordsOfSupportedObject(at.document.text, STORED)
     ? syntaxFindings(at.document).map(({ message, at: { span } }) => ({
         uri,
         range: rangeOfSpan(at, span ?? { start: 0, end: 0 }),

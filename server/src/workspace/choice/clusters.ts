@@ -1,6 +1,7 @@
 /**
  * Decides which deployments a question is about. A repository has more than one cluster runs: overlays for each stage,
- * examples, tests and old releases. The five steps are the same for every command and for the editor.
+ * examples, tests and old releases. `explain`, `allow`, `permissions`, `reach` and the editor run five steps. `check` and `diff` have
+ * no query, and only share the grouping.
  *
  * The question `list secrets --as shop/web` in this repository goes as follows:
  *

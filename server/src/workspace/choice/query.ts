@@ -1,11 +1,15 @@
 /** What a question names, and which deployments have it. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
+import { isSameAddress } from '../../analyzers/network-policy/evaluate/endpoint.ts'
 import type { Subject } from '../../analyzers/reads.ts'
 import { isNamedSubject } from '../../analyzers/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
+import { parseIp } from '../../kubernetes/ip.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { type ChartDeployment, isChart } from '../charts/chart-deployment.ts'
+import { getClusterPart } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
@@ -77,14 +81,18 @@ export function mayHaveSubject({ gaps }: Deployment, subject: Subject): boolean 
 export function withAddressesResolved(query: Query, deployments: readonly Deployment[]): Query {
   const { request } = query
   const addresses =
-    request && 'from' in request ? [request.from, request.to].flatMap(end => ('ip' in end ? end.ip : [])) : []
+    request && 'from' in request
+      ? [request.from, request.to].flatMap(end => ('ip' in end ? (parseIp(end.ip) ?? []) : []))
+      : []
   if (addresses.length === 0) return query
+  const hasAddress = (object: KubernetesObject) => {
+    const { services, workloads } = getClusterPart(object)
+    const own = [...services.flatMap(service => service.addresses), ...workloads.flatMap(({ podIPs }) => podIPs)]
+    return addresses.some(address => own.some(isSameAddress(address)))
+  }
   const owners = deployments
     .flatMap(appliedObjects)
-    .filter(
-      ({ kind, document }) =>
-        (kind === 'Service' || kind === 'Pod') && addresses.some(ip => hasWord(document.text, ip)),
-    )
+    .filter(object => (object.kind === 'Service' || object.kind === 'Pod') && hasAddress(object))
   const subjects = owners.map(
     (object): Subject => ({
       type: 'pods',
@@ -94,6 +102,3 @@ export function withAddressesResolved(query: Query, deployments: readonly Deploy
   )
   return { ...query, subjects: [...query.subjects, ...subjects] }
 }
-
-const hasWord = (text: string, word: string): boolean =>
-  text.includes(word) && text.split(/[\s"',[\]{}]+/).includes(word)

@@ -1,17 +1,16 @@
 /** Kustomizations of Flux 2.7: kustomize-controller and pkg/kustomize/kustomize_generator.go. */
 
+import { parseGitIgnore } from '../../base/git-ignore.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { flatMapTask, onceTask } from '../../base/task.ts'
 import type { GapCause, GapInput } from '../../cluster/gap.ts'
-import { matchesGlob } from '../../helm/pattern.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { toFolderPrefix } from '../charts/find-charts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
-import { listPathPrefixes } from '../kustomize/kustomization.ts'
 import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import type { Project } from '../project.ts'
 import {
@@ -237,14 +236,11 @@ export function listManifestsBelow(top: string, project: Project, { list }: Repo
 
 /** Whether Flux leaves a file out of its source. The last matching line of the nearest .sourceignore decides. */
 function isIgnoredByFlux(path: string, { fileAt }: Project): boolean {
-  const matchingPatterns = foldersAround(path)
-    .reverse()
-    .flatMap(folder => {
-      const file = fileAt(`${toFolderPrefix(folder)}.sourceignore`)
-      const relative = path.slice(toFolderPrefix(folder).length)
-      return file ? readIgnorePatterns(file).filter(({ matches }) => matches(relative)) : []
-    })
-  return matchingPatterns.at(-1)?.isIgnored === true
+  const verdicts = foldersAround(path).map(folder => {
+    const file = fileAt(`${toFolderPrefix(folder)}.sourceignore`)
+    return file && readIgnorePatterns(file)(path.slice(toFolderPrefix(folder).length))
+  })
+  return verdicts.find(verdict => verdict !== undefined) === 'ignored'
 }
 
 /** Without "ignore", Flux leaves out the files of CI services and tools. These are the ones that can be YAML. */
@@ -258,17 +254,11 @@ const readSourcePatterns = memoizeByObject((gitRepository: KubernetesObject) =>
 /** Whether the field "ignore" of a GitRepository leaves out a file or folder. */
 function isIgnoredBySource(path: string, { root, gitRepository }: Artifact): boolean {
   const relative = path.slice(toFolderPrefix(root).length)
-  const patterns = gitRepository ? readSourcePatterns(gitRepository) : []
-  return patterns.findLast(({ matches }) => matches(relative))?.isIgnored === true
+  return gitRepository !== undefined && readSourcePatterns(gitRepository)(relative) === 'ignored'
 }
 
-/** The lines of a .sourceignore are those of a .gitignore. A name without a slash matches at any depth. */
-const readIgnorePatterns = memoizeByObject(({ text }: { text(): string }) =>
-  Array.from(text().matchAll(/^(!?)([^#\s]\S*)/gm), ([, negation, line = '']) => {
-    const glob = line.replace(/^\/|\/$/g, '')
-    const globs = [...new Set([glob, glob.replace(/(^|\/)\*\*\//, '$1')])]
-    const partsOf = (path: string) => (/\/./.test(line) ? listPathPrefixes(path) : path.split('/'))
-    const matches = memoize((path: string) => partsOf(path).some(part => globs.some(glob => matchesGlob(glob, part))))
-    return { matches, isIgnored: negation === '' }
-  }),
-)
+/** Returns a cached test for the paths of manifests and of folders with a kustomization. */
+const readIgnorePatterns = memoizeByObject(({ text }: { text(): string }) => {
+  const verdictOf = parseGitIgnore(text())
+  return memoize((path: string) => verdictOf(path, !/\.ya?ml$/.test(path)))
+})
