@@ -87,8 +87,11 @@ export function withAddressesResolved(query: Query, deployments: readonly Deploy
   if (addresses.length === 0) return query
   const hasAddress = (object: KubernetesObject) => {
     const { services, workloads } = getClusterPart(object)
-    const own = [...services.flatMap(service => service.addresses), ...workloads.flatMap(({ podIPs }) => podIPs)]
-    return addresses.some(address => own.some(isSameAddress(address)))
+    const ownAddresses = [
+      ...services.flatMap(service => service.addresses),
+      ...workloads.flatMap(({ podIPs }) => podIPs),
+    ]
+    return addresses.some(address => ownAddresses.some(isSameAddress(address)))
   }
   const owners = deployments
     .flatMap(appliedObjects)

@@ -1,0 +1,3 @@
+{{- define "shop.unused" -}}
+tier: web
+{{- end }}
