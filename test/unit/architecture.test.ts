@@ -5,6 +5,7 @@ import { posix } from 'node:path'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import { groupBy } from '../../server/src/base/group-by.ts'
+import { capitalize } from '../../server/src/base/wording.ts'
 import { check, explain } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 
@@ -71,12 +72,102 @@ test('the engine is synchronous, and reads no clock, random number or environmen
   assert.deepEqual(findCode(impure, engine), [])
 })
 
-test('no code searches or changes the message of a problem', () => {
-  // The other folders read messages of other programs, such as the error that a user pastes.
-  const folders = /^server\/src\/(?:analyzers|rules|workspace|features|output|lsp)\/|^client\//
-  const searching =
-    /\bmessage\??\.(?:includes|startsWith|endsWith|match|replace|split)|\.(?:test|exec)\((?:\w+\.)*message\)/
-  assert.deepEqual(findCode(searching, folders), [])
+/** The fields and variables that hold Whichrule's own wording. A longer name such as `roleTitle` also counts. */
+const WORDING_NOUNS =
+  'message reason title remark note assumption label verdict advice brief danger sentence phrase headline summary caveat gap markdown'.split(
+    ' ',
+  )
+
+const NOUN = WORDING_NOUNS.flatMap(noun => [`\\b${noun}`, `[a-z]${capitalize(noun)}`]).join('|')
+const TEXT = `(?:(?:${NOUN})\\b|(?:${NOUN})s(?:\\[\\w+\\]|\\.at\\(-?\\d\\)))`
+const LIST = `(?:(?:${NOUN})s|\\bdependsOn)`
+const STRING_METHOD =
+  'includes|startsWith|endsWith|match|matchAll|search|split|slice|substring|replace|replaceAll|indexOf|lastIndexOf'
+/** A literal with several words, or a constant. Ids such as 'no-match' have no spaces. */
+const PHRASE = `(?:'[^']* [^']*'|\`[^\`]* [^\`]*\`|[A-Z][A-Z_]{3,}\\b)`
+
+const WAYS_TO_PARSE = [
+  `${TEXT}(?:\\??\\.(?:trim|toLowerCase)\\(\\))?\\s*\\??\\.(?:${STRING_METHOD})\\(`,
+  `\\.(?:test|exec)\\([\\w.?]*?${TEXT}\\)`,
+  `${TEXT} [!=]== ${PHRASE}`,
+  `${LIST}\\??\\.(?:includes|indexOf)\\(${PHRASE}`,
+  `\\b(?:text|line)\\.(?:includes|startsWith|endsWith)\\([\\w.?]*?${TEXT}\\)`,
+].map(source => new RegExp(source, 'g'))
+
+/** Returns the numbers of the lines that cut, search or compare wording. */
+function findWordingParsers(source: string): number[] {
+  const code = source.replace(/^[ \t]*(?:\/\/|\/?\*).*$/gm, '')
+  const offsets = WAYS_TO_PARSE.flatMap(pattern => Array.from(code.matchAll(pattern), ({ index }) => index))
+  return [...new Set(offsets.map(offset => code.slice(0, offset).split('\n').length))]
+}
+
+/** The files that may use string operations on such names, by reason. */
+const WORDING_EXEMPTIONS: Record<string, readonly string[]> = {
+  'only formats: punctuation, escaping or line breaks': [
+    'server/src/base/wording.ts',
+    'server/src/cli/formats/coverage.ts',
+    'server/src/cli/formats/served.ts',
+  ],
+  'reads the output of another program': [
+    'server/src/helm/render.ts',
+    'server/src/node/download/failure-cause.ts',
+    'server/src/node/files/read-file.ts',
+    'server/src/request/document/forbidden-event.ts',
+    'server/src/request/flow/json.ts',
+  ],
+  'the label is a Kubernetes label or a part of a DNS name': [
+    'server/src/analyzers/network-policy/evaluate/domains.ts',
+    'server/src/analyzers/rbac/rules/aggregation-label.ts',
+  ],
+  'the label or gap is YAML or JSON text': [
+    'server/src/analyzers/rbac/sdewan/json-edits.ts',
+    'server/src/features/editor/completion/at-cursor.ts',
+  ],
+  'VS Code identifies the tab of a preview only by its label': ['client/src/allow/preview.ts'],
+}
+
+test.each([
+  "reason.includes('not found')",
+  "step.brief?.startsWith('no ')",
+  'given.title.slice(12)',
+  "roleTitle\n  .split('/')",
+  "remarks[0].endsWith('.')",
+  "label.toLowerCase().replace('rule', '')",
+  'assumptions.flatMap(assumption => assumption.match(SET_VALUE))',
+  '/^Allowed/.test(answer.verdict)',
+  "danger === 'read Secrets'",
+  'reason !== NAMESPACE_REASON',
+  'notes.includes(DOWNLOAD_ADVICE)',
+  'outcome.dependsOn.includes(CAVEATS.rejected)',
+  'text.includes(assumption)',
+])('the search for code that parses wording finds %j', code => {
+  assert.deepEqual(findWordingParsers(`// A comment.\n\n${code}`), [3])
+})
+
+test.each([
+  "verdict === 'no-match'",
+  'remarks.slice(0, 1)',
+  "assumptions.includes('no-mesh')",
+  "name.startsWith('system:')",
+  '// title.slice(12)',
+])('the search for code that parses wording accepts %j', code => {
+  assert.deepEqual(findWordingParsers(code), [])
+})
+
+test("no code cuts, searches or compares Whichrule's own wording", () => {
+  const exempt = Object.values(WORDING_EXEMPTIONS).flat()
+  const places = [...codeByPath.keys()]
+    .filter(path => !exempt.includes(path))
+    .flatMap(path => findWordingParsers(read(path)).map(line => `${path}:${line}`))
+  assert.deepEqual(places, [])
+})
+
+test('each file that may use string operations on wording still does', () => {
+  const exempt = Object.values(WORDING_EXEMPTIONS).flat()
+  assert.deepEqual(
+    exempt.filter(path => findWordingParsers(read(path)).length === 0),
+    [],
+  )
 })
 
 /** The files that build a regular expression from a variable, by what the variable holds. */

@@ -1,4 +1,5 @@
 import { DOWNLOAD_ADVICE } from '../../../server/src/api/answer-notes.ts'
+import type { AboutDeployments } from '../../../server/src/api/deployment.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { countInWords, cutList, listAnd } from '../../../server/src/base/wording.ts'
 import type { DownloadResult, FailedDownload, MissingSource } from '../../../server/src/lsp/protocol.ts'
@@ -6,13 +7,14 @@ import type { DownloadResult, FailedDownload, MissingSource } from '../../../ser
 /** The command and the text of the button on an answer that a download would complete. */
 export const DOWNLOAD = { command: 'whichrule.download', title: 'Download Remote Charts' } as const
 
-/** Where the editor can download, a button replaces the note that names the command for a terminal. */
+/** If an answer needs a download, offers a button. Where the editor cannot download, a note names the command instead. */
 export function withDownloadButton(
   notes: readonly string[],
+  { needsDownload }: Pick<AboutDeployments, 'needsDownload'>,
   canDownload: boolean,
 ): { notes: readonly string[]; hasButton: boolean } {
-  const hasButton = canDownload && notes.includes(DOWNLOAD_ADVICE)
-  return { notes: hasButton ? notes.filter(note => note !== DOWNLOAD_ADVICE) : notes, hasButton }
+  if (!needsDownload) return { notes, hasButton: false }
+  return { notes: canDownload ? notes : [...notes, DOWNLOAD_ADVICE], hasButton: canDownload }
 }
 
 /** Returns the rows of the list in which the user chooses the sources. All are checked, and those of one host are together. */

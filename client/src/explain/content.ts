@@ -1,7 +1,7 @@
 /** What the page of an answer says, as data. */
 
 import {
-  formatDeploymentLines,
+  formatDeploymentNotes,
   formatFileLine,
   formatHeadline,
   RESULT_OF_WORD,
@@ -94,7 +94,11 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
 }
 
 function toVerdict(explanation: Explanation, about: string, canDownload: boolean): Verdict {
-  const { notes, hasButton } = withDownloadButton(formatDeploymentLines({ ...explanation, notes: [] }), canDownload)
+  const { notes, hasButton } = withDownloadButton(
+    formatDeploymentNotes({ ...explanation, notes: [] }),
+    explanation,
+    canDownload,
+  )
   const causes = listCauses(explanation)
   const sentences = [...explanation.remarks, ...describeSetValues(explanation), ...explanation.notes].map(withPeriod)
   return {

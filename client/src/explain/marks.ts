@@ -75,11 +75,11 @@ export function buildMarksByUri(explanations: readonly Explanation[]): Map<strin
   return new Map(Array.from(uris, uri => [uri, marksOfText(steps.filter(step => step.uri === uri))]))
 }
 
-/** Without a brief, the reason without its asides, and without the key that the line shows. */
+/** The text of a step's note at the end of its line. */
 function briefOf({ brief, label, reason, result }: TraceStep, { kind }: Explanation): string {
   if (result === 'not-reached') return `${label} ${reason}`
   if (kind === 'audit-policy' && result === 'match') return 'matches this request'
-  return brief ?? reason.replaceAll(/^\w+: | \([^()]*\)/g, '')
+  return brief ?? reason
 }
 
 /** Only a request that gets through has green marks. */

@@ -1,3 +1,4 @@
+import type { AboutDeployments } from '../../../server/src/api/deployment.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { DOWNLOAD, withDownloadButton } from '../download/texts.ts'
 import { BUTTON_SCRIPT, type PageCommand } from './buttons.ts'
@@ -59,8 +60,12 @@ export const notesHtml = (notes: readonly string[]): string =>
   notes.length > 0 ? `<ul class="notes">${notes.map(note => `<li>${note}</li>`).join('')}</ul>` : ''
 
 /** The notes of an answer as plain texts, with the button for a download above them if one would complete the answer. */
-export function answerNotesHtml(answerNotes: readonly string[], canDownload: boolean): string {
-  const { notes, hasButton } = withDownloadButton(answerNotes, canDownload)
+export function answerNotesHtml(
+  answerNotes: readonly string[],
+  about: Pick<AboutDeployments, 'needsDownload'>,
+  canDownload: boolean,
+): string {
+  const { notes, hasButton } = withDownloadButton(answerNotes, about, canDownload)
   const button = `<p>${buttonHtml(DOWNLOAD.title, { command: DOWNLOAD.command })}</p>`
   return (hasButton ? button : '') + notesHtml(notes.map(escapeHtml))
 }

@@ -30,8 +30,8 @@ export function renderPermissionMatrix(permissions: readonly Permission[]): stri
   return `<table class="matrix"><thead><tr><th scope="col">Resource</th>${heads}</tr></thead>${parts.join('')}</table>`
 }
 
-const titleOf = ({ target, permission: { onlyIn } }: Entry): string =>
-  target.replace(' (core)', '') + (onlyIn ? ` (only in ${onlyIn.join(' and ')})` : '')
+const titleOf = ({ shortTarget, permission: { onlyIn } }: Entry): string =>
+  shortTarget + (onlyIn ? ` (only in ${onlyIn.join(' and ')})` : '')
 
 /** Dangerous rows come first. */
 const rankOf = (row: readonly Entry[]): number => (row.some(({ danger }) => danger) ? 0 : 1)

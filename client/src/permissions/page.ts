@@ -1,8 +1,8 @@
 import {
   formatBindingVia,
   formatDependsOnLines,
-  formatDeploymentLines,
-  formatHolderName,
+  formatDeploymentNotes,
+  formatHolderAddress,
   namespaceInWords,
   sourceInWords,
 } from '../../../server/src/api/answer-notes.ts'
@@ -31,6 +31,7 @@ export function renderPermissionsPage(
     ...dangers.map(danger => `<p class="change">${DANGER} <span>Can ${escapeHtml(danger)}.</span></p>`),
     answerNotesHtml(
       [...(groups.length > 0 ? [`In the groups ${groups.join(', ')}.`] : []), ...notesOf(notes)],
+      notes,
       canDownload,
     ),
     foldDefaults(notes.byDefault),
@@ -50,18 +51,18 @@ export function renderHoldersPage(
     `<h1>${escapeHtml(title)}</h1>`,
     holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${sourceInWords(notes)}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
-    answerNotesHtml(notesOf(notes), canDownload),
+    answerNotesHtml(notesOf(notes), notes, canDownload),
     foldDefaults(notes.byDefault),
   ]
   return renderPageHtml({ title, nonce, body: body.join('\n') })
 }
 
+const holderNameHtml = (holder: Holder): string =>
+  `<span class="notes">${escapeHtml(holder.kind)}</span> ${escapeHtml(formatHolderAddress(holder))}`
+
 function holdersHtml(holders: readonly Holder[]): string {
-  const rows = Array.from(groupBy(holders, formatHolderName), ([name, subjectHolders]) => ({
-    cells: [
-      escapeHtml(name).replace(/^\w+/, '<span class="notes">$&</span>'),
-      subjectHolders.map(grantHtml).join('<br>'),
-    ],
+  const rows = Array.from(groupBy(holders, holderNameHtml), ([nameHtml, subjectHolders]) => ({
+    cells: [nameHtml, subjectHolders.map(grantHtml).join('<br>')],
   }))
   return tableHtml(['Who', 'Where'], rows, 'names')
 }
@@ -81,7 +82,7 @@ function grantHtml(holder: Holder): string {
 const notesOf = ({ leftOut, dependsOn, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
   ...(leftOut === undefined ? [] : [`${leftOut} more rows are not shown. "whichrule permissions" lists all of them.`]),
   ...formatDependsOnLines(dependsOn),
-  ...formatDeploymentLines(about),
+  ...formatDeploymentNotes(about),
 ]
 
 /** What Kubernetes itself grants is the same for all files, so it is one closed row. */

@@ -4,8 +4,15 @@ import { formatNamespacedName } from '../objects/applied-to.ts'
 import { COMPLETE, formatPermission } from './permission-words.ts'
 import { quoteIfNeeded } from './quoting.ts'
 
-/** The `danger` of a gain that may be dangerous, because its role or one of its values is unknown. */
-export const UNKNOWN_DANGER = 'do whatever the unknown role or value may allow'
+/** Why a permission is dangerous. */
+export interface Danger {
+  /** Follows the word "can": "read Secrets". */
+  text: string
+  /** It only may be dangerous, because its role or one of its values is unknown. */
+  isUnknown?: true
+}
+
+export const UNKNOWN_DANGER: Danger = { text: 'do whatever the unknown role or value may allow', isUnknown: true }
 
 /** One permission is one verb on one resource, object or URL. */
 export const countPermissions = ({

@@ -16,6 +16,9 @@ export interface PermissionStyle {
 /** For a rule of a role, whose lists can be long and can mix API groups. */
 const SHORTENED: PermissionStyle = { joinList: joinShortList, namesCoreGroup: true }
 
+/** For the heading of a table's row. */
+export const WITHOUT_CORE_GROUP: PermissionStyle = { ...SHORTENED, namesCoreGroup: false }
+
 /** For a change. A reviewer has to see each item, and reads many such lines, of which each has one API group. */
 export const COMPLETE: PermissionStyle = {
   joinList: (texts, last, inWords = quoteIfNeeded) => (last === 'and' ? listAnd : listOr)(texts.map(inWords)),

@@ -59,7 +59,8 @@ export interface ReportExtra {
 
 /** A rule without its message types, for the list of a kind. */
 export interface Rule<Model> extends RuleInfo {
-  run(model: Model, version: Minor, memo?: Memo<Model>): Finding[]
+  /** `words` fills placeholders in all messages, and overrides the data of a report. */
+  run(model: Model, version: Minor, memo?: Memo<Model>, words?: MessageData): Finding[]
 }
 
 /** Sorts rules alphabetically. */
@@ -76,7 +77,12 @@ export interface CheckDefinition<Model, MessageId extends string> {
 }
 
 /** A check without its message types. It reports under the id of the rule that lists it. */
-export type Check<Model> = (rule: RuleInfo, model: Model, version: Minor, memo: Memo<Model>) => Finding[]
+export type Check<Model> = (
+  rule: RuleInfo & { words?: MessageData },
+  model: Model,
+  version: Minor,
+  memo: Memo<Model>,
+) => Finding[]
 
 /** A rule is its own check, or a list of checks that a user would switch off together. */
 export type RuleDefinition<Model, MessageId extends string> = RuleInfo &
@@ -95,8 +101,8 @@ export const defineRule =
       ...(preset && { preset }),
       severity,
       docs,
-      run: (model, version, memo = createRuleMemo(model, version)) =>
-        checks.flatMap(check => check(definition, model, version, memo)),
+      run: (model, version, memo = createRuleMemo(model, version), words) =>
+        checks.flatMap(check => check(words ? { ...definition, words } : definition, model, version, memo)),
     }
   }
 
@@ -112,7 +118,8 @@ export const defineCheck =
         version,
         memo,
         report(message, at, data = {}, extra = {}) {
-          const finding: Finding = { rule: rule.id, severity, message: writers[message](data, sourceWords), at }
+          const text = writers[message]({ ...data, ...rule.words }, sourceWords)
+          const finding: Finding = { rule: rule.id, severity, message: text, at }
           if (tags) finding.tags = tags
           findings.push(Object.assign(finding, extra))
           if (findings.length === MAX_FINDINGS) throw STOP

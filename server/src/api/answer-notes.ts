@@ -6,13 +6,7 @@ import type { Holder } from './permissions.ts'
 import type { Range } from './text.ts'
 
 /** "In charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
-export const formatDeploymentLines = ({
-  deployments,
-  context,
-  assumptions,
-  notes,
-  needsDownload,
-}: AboutDeployments): string[] => [
+export const formatDeploymentNotes = ({ deployments, context, assumptions, notes }: AboutDeployments): string[] => [
   ...(deployments.length > 0
     ? [
         context === undefined
@@ -22,7 +16,12 @@ export const formatDeploymentLines = ({
     : []),
   ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join('; ')}`] : []),
   ...notes,
-  ...(needsDownload ? [DOWNLOAD_ADVICE] : []),
+]
+
+/** The same lines, followed by the advice to download. An editor shows a button instead of the advice. */
+export const formatDeploymentLines = (about: AboutDeployments): string[] => [
+  ...formatDeploymentNotes(about),
+  ...(about.needsDownload ? [DOWNLOAD_ADVICE] : []),
 ]
 
 export const titleOfDeployment = (name: string): string => (name === '.' ? 'the current folder' : name)
@@ -48,8 +47,12 @@ export const namespaceInWords = (namespace: string | null): string =>
 export const USUAL_VERBS: readonly string[] = 'get list watch create update patch delete deletecollection'.split(' ')
 
 /** "User alice", "ServiceAccount shop/builder" */
-export const formatHolderName = ({ kind, namespace, name }: Pick<Holder, 'kind' | 'namespace' | 'name'>): string =>
-  `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
+export const formatHolderName = (holder: Pick<Holder, 'kind' | 'namespace' | 'name'>): string =>
+  `${holder.kind} ${formatHolderAddress(holder)}`
+
+/** The name of a holder without its kind: "shop/web", "alice". */
+export const formatHolderAddress = ({ namespace, name }: Pick<Holder, 'namespace' | 'name'>): string =>
+  namespace === '' ? name : `${namespace}/${name}`
 
 /** "RoleBinding shop/web, only in overlays/dev" */
 export const formatBindingVia = ({ via, onlyIn }: { via: string; onlyIn?: readonly string[] }): string =>

@@ -47,6 +47,8 @@ export interface DiffLocation {
 /** Permissions that a subject has in one version, and not completely in the other. */
 export interface PermissionChange extends DiffEntry {
   change: 'gained' | 'lost'
+  /** The gain only may be dangerous, because its role or one of its values is unknown. */
+  isDangerUnknown?: true
   /**
    * A `ClusterRole` is everyone with the default role view, edit or admin, wherever it is bound. What a weaker one of these gains or
    * loses is not repeated for the stronger ones. A `Workload` has switched to another account, or is a further one
@@ -123,6 +125,8 @@ export interface ConnectionEnd {
 export interface AllowedPeers {
   /** As in `ConnectionEnd`. */
   name: string
+  /** The name has an exception: "every pod but shop/db". */
+  hasException?: true
   ports: PortRange[]
   /** The gaps that can deny it. */
   dependsOn?: string[]

@@ -96,6 +96,9 @@ export type AuditLevel = (typeof AUDIT_LEVELS)[number]
 
 export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete' | 'Panic'
 
+/** What an audit outcome can depend on although the level of the rules, as they are written, is known. */
+export type AuditCaveat = 'rejected' | 'added' | 'unreadable'
+
 export interface AuditOutcome {
   level: AuditLevel
   /** -1 if no rule matches. */
@@ -110,6 +113,8 @@ export interface AuditOutcome {
    * certainly matches. Empty if the answer is definite.
    */
   dependsOn: string[]
+  /** The ids of the entries of `dependsOn` that are caveats. Missing if there are none. */
+  caveats?: AuditCaveat[]
 }
 
 export interface AuditEvent {

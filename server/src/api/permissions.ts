@@ -56,6 +56,8 @@ export interface Action {
   verb: string
   /** "secrets (core) named db", "/metrics" */
   target: string
+  /** The same without the name of the core group: "secrets named db". */
+  shortTarget: string
   /** What it lets the user do beyond that: "read the passwords, keys and tokens in Secrets". */
   danger?: string
 }

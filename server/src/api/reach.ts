@@ -73,6 +73,8 @@ export interface ReachWorkload {
 export interface OtherPods {
   type: 'others'
   title: string
+  /** The name for these pods in a request, if they have one: "kube-system/kube-dns". */
+  requestName?: string
   group: number
 }
 
@@ -84,6 +86,8 @@ export interface ReachAddresses {
   title: string
   /** "10.0.0.0-10.255.255.255", in order. Empty for what a rule names without addresses: "*.example.com", "kube-apiserver". */
   ranges: string[]
+  /** For a host or kube-apiserver, the name to use in a request. A name with a wildcard is not valid there. */
+  requestName?: string
   verdict: number
 }
 

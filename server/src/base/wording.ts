@@ -22,6 +22,8 @@ function joinWords(words: readonly string[], last: string): string {
 /** The text with a capital letter at its start. */
 export const capitalize = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
 
+export const uncapitalize = (text: string): string => text.slice(0, 1).toLowerCase() + text.slice(1)
+
 /** At most `length` characters of a text that can be very long. */
 export const truncate = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text

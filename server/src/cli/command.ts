@@ -26,10 +26,14 @@ export interface Command<T extends Options = Options> {
 export class CommandError extends Error {
   /** Lines after the message. */
   readonly details: string
+  /** The message for a deployment in the configuration file, where a key such as "helm" replaces the option "--helm". */
+  readonly configMessage: string
 
-  constructor(message: string, details = '') {
-    super(message)
+  /** With `startsWithOption`, the message starts with the name of an option without its dashes. */
+  constructor(message: string, details = '', { startsWithOption = false } = {}) {
+    super(startsWithOption ? `--${message}` : message)
     this.details = details
+    this.configMessage = message
   }
 }
 

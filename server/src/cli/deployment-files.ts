@@ -12,7 +12,7 @@ import { isEntryFile } from '../workspace/project.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { findEntryPointFiles } from './cluster-files.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
-import { formatDeploymentOption, type NamedDeployment } from './deployment.ts'
+import { formatDeploymentSource, type NamedDeployment } from './deployment.ts'
 import { parseKustomizationInputs } from './kustomize-files.ts'
 
 /** The files that a deployment is built from. */
@@ -26,9 +26,11 @@ export interface DeploymentFiles {
   foreign: SourceFile[]
 }
 
+const ABOUT_OPTION = { startsWithOption: true }
+
 export function loadChartOrThrow(folder: string, reader: ChartReader) {
   const loaded = reader.load(folder)
-  if (!loaded) throw new MissingError(`--helm ${folder || '.'}: this folder has no ${CHART_FILE}.`)
+  if (!loaded) throw new MissingError(`helm ${folder || '.'}: this folder has no ${CHART_FILE}.`, '', ABOUT_OPTION)
   return loaded
 }
 
@@ -42,14 +44,14 @@ export function readDeploymentFiles(
   const folder = helm ?? kustomize ?? ''
   const leaves = (uri: string) => outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
   const problem = leaves(folder)
-  if (problem) throw new CommandError(`${formatDeploymentOption(given)}: ${problem.message}.`)
+  if (problem) throw new CommandError(`${formatDeploymentSource(given)}: ${problem.message}.`, '', ABOUT_OPTION)
   if (helm === undefined) return filesToBuild(given, reader, cwd)
   const loaded = loadChartOrThrow(helm, reader)
   const readValues = (uri: string): SourceFile[] => {
     const problem = leaves(uri)
     if (problem) return [reader.skip(uri, problem)]
     if (reader.tree.typeAt(resolve(cwd, uri)) === 'file') return [reader.fileAt(uri)]
-    throw new MissingError(`--values ${uri}: no such file.`)
+    throw new MissingError(`values ${uri}: no such file.`, '', ABOUT_OPTION)
   }
   const values = given.values?.flatMap(uri => unlessMissing(uri, () => readValues(uri), onMissing))
   const chartFolders = new Set([helm, ...loaded.chart.subchartFolders])
@@ -76,7 +78,9 @@ function filesToBuild(definition: DeploymentDefinition, reader: ChartReader, cwd
   if (cluster) return { definition, ...cluster, foreign: cluster.others }
   if (manifests.length > 0) return { definition, manifests, others: skipped, foreign: skipped }
   throw new MissingError(
-    `--kustomize ${folder || '.'}: this folder has no kustomization.yaml, and no entry point of Flux or Argo CD.`,
+    `kustomize ${folder || '.'}: this folder has no kustomization.yaml, and no entry point of Flux or Argo CD.`,
+    '',
+    ABOUT_OPTION,
   )
 }
 

@@ -36,10 +36,13 @@ export const pathsOrDefault = (paths: readonly string[], values: DeploymentValue
   paths.length === 0 && !definesDeployment(values) ? ['.'] : paths
 
 /** The option that defines a deployment, for messages. */
-export const formatDeploymentOption = ({ kustomize, helm, context }: Deployment): string =>
-  context !== undefined
-    ? `--context ${context}`
-    : `${helm === undefined ? '--kustomize' : '--helm'} ${(helm ?? kustomize) || '.'}`
+export const formatDeploymentOption = (deployment: Deployment): string => `--${formatDeploymentSource(deployment)}`
+
+/** "helm charts/shop" */
+export function formatDeploymentSource({ kustomize, helm, context }: Deployment): string {
+  if (context !== undefined) return `context ${context}`
+  return `${helm === undefined ? 'kustomize' : 'helm'} ${(helm ?? kustomize) || '.'}`
+}
 
 /** With paths that start at the current folder, like the names of the files. */
 function fromFolder(folder: string, deployment: NamedDeployment, cwd: string): NamedDeployment {

@@ -238,7 +238,7 @@ async function withConfigured(
       )
     } catch (error) {
       if (!(error instanceof CommandError)) throw error
-      terminal.fail(`${config?.uri}: deployment ${deployment.name}: ${error.message.replace(/^--/, '')}`)
+      terminal.fail(`${config?.uri}: deployment ${deployment.name}: ${error.configMessage}`)
       return []
     }
   })

@@ -142,6 +142,7 @@ export interface ReachPicture {
   notes: string[]
   /** Which files were read, and with which assumptions. */
   deploymentNotes: string[]
+  needsDownload?: true
 }
 
 /** For more workloads than a picture can show. */
@@ -152,6 +153,7 @@ export interface ReachOverview {
   denied: string
   notes: string[]
   deploymentNotes: string[]
+  needsDownload?: true
 }
 
 export interface ReachOverviewRow {

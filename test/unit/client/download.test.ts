@@ -7,7 +7,6 @@ import {
   toSourceItems,
 } from '../../../client/src/download/texts.ts'
 import { answerNotesHtml } from '../../../client/src/page/html.ts'
-import { DOWNLOAD_ADVICE } from '../../../server/src/api/answer-notes.ts'
 
 const failure = (address: string, cause: string) => ({ address, cause, reason: `helm failed: ${cause}` })
 
@@ -46,9 +45,9 @@ test('the summary has the most frequent causes, and the output has the words of 
 
 test('a page has the button in place of the advice, but only where the editor can download', () => {
   const [button, advice] = [/<button [^>]*whichrule\.download/, /whichrule download/]
-  assert.match(answerNotesHtml([DOWNLOAD_ADVICE], true), button)
-  assert.doesNotMatch(answerNotesHtml([DOWNLOAD_ADVICE], true), advice)
-  assert.doesNotMatch(answerNotesHtml([DOWNLOAD_ADVICE], false), button)
-  assert.match(answerNotesHtml([DOWNLOAD_ADVICE], false), advice)
-  assert.doesNotMatch(answerNotesHtml(['In shop'], true), button)
+  assert.match(answerNotesHtml([], { needsDownload: true }, true), button)
+  assert.doesNotMatch(answerNotesHtml([], { needsDownload: true }, true), advice)
+  assert.doesNotMatch(answerNotesHtml([], { needsDownload: true }, false), button)
+  assert.match(answerNotesHtml([], { needsDownload: true }, false), advice)
+  assert.doesNotMatch(answerNotesHtml(['In shop'], {}, true), button)
 })

@@ -138,7 +138,7 @@ describe('an unknown role or value', () => {
     ],
   ])('may be dangerous: %s', (_, before, edits) => {
     const diff = diffAfter(before, edits)
-    expect(diff.permissions[0]).toMatchObject({ change: 'gained', danger: UNKNOWN_DANGER })
+    expect(diff.permissions[0]).toMatchObject({ change: 'gained', danger: UNKNOWN_DANGER.text, isDangerUnknown: true })
     expect(formatDiffTotals(diff)).toContain('may be dangerous')
   })
 

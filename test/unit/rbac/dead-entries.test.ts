@@ -44,7 +44,8 @@ test.each([
   const problems = problemsIn(granting, ...MISTAKES)
   assert.equal(problems.length, MISTAKES.length)
   for (const { message, fixes } of problems) {
-    assert.match(message, /matches no request.* may still need it/)
+    assert.match(message, /matches nothing.* may still need it/)
+    assert.ok(fixes.every(({ title }) => !title.includes('grants nothing')))
     assert.ok(fixes.every(({ safe }) => !safe))
   }
 })

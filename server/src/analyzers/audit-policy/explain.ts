@@ -1,4 +1,4 @@
-import type { AuditOutcome } from '../../api/explanation.ts'
+import type { AuditCaveat, AuditOutcome } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { capitalize, formatIndexRanges } from '../../base/wording.ts'
@@ -44,7 +44,7 @@ export function explainAuditPolicy(
     kind: 'audit-policy',
     object,
     reason: () => withRemarks(reasonOf(decision), ...userNote(request)),
-    outcome: { ...outcome, dependsOn: dependenciesOf(decision) },
+    outcome: { ...outcome, ...dependenciesOf(decision) },
     trace: () => [
       ...policy.rules
         .slice(0, rule?.index)
@@ -85,14 +85,24 @@ interface PolicyDecision {
   rejection: string | undefined
 }
 
-function dependenciesOf({ policy, open, rule, template, rejection }: PolicyDecision): string[] {
+function dependenciesOf({
+  policy,
+  open,
+  rule,
+  template,
+  rejection,
+}: PolicyDecision): Pick<AuditOutcome, 'dependsOn' | 'caveats'> {
   const rules = [...open, ...(rule && hasPlaceholder(rule.level) ? [rule] : [])].map(({ index }) => index)
   const cause = template ? 'template values' : 'unreadable text'
-  return [
-    rules.length > 0 && `${cause} in ${rules.length > 1 ? 'rules' : 'rule'} ${formatIndexRanges(rules)}`,
-    rules.length === 0 && policy.incomplete && (template ? CAVEATS.added : CAVEATS.unreadable),
-    rejection !== undefined && CAVEATS.rejected,
-  ].filter(gap => gap !== false)
+  const noun = rules.length > 1 ? 'rules' : 'rule'
+  const openRules = rules.length > 0 ? [`${cause} in ${noun} ${formatIndexRanges(rules)}`] : []
+  const caveats: AuditCaveat[] = []
+  if (rules.length === 0 && policy.incomplete) caveats.push(template ? 'added' : 'unreadable')
+  if (rejection !== undefined) caveats.push('rejected')
+  return {
+    dependsOn: [...openRules, ...caveats.map(caveat => CAVEATS[caveat])],
+    ...(caveats.length > 0 && { caveats }),
+  }
 }
 
 function reasonOf(decision: PolicyDecision): Reason {

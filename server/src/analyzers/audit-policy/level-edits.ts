@@ -2,6 +2,7 @@
 
 import type { AuditLevel } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
+import { uncapitalize } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { formatRequest, formatVerbAndTarget } from '../../request/format-request.ts'
@@ -76,7 +77,5 @@ function blindSpotsOf(request: ApiRequest): string[] {
   const hidden = listAuditOperations().filter(({ isBlindSpot, requests }) => isBlindSpot && requests.some(isAlike))
   return resource === ''
     ? []
-    : hidden.map(
-        ({ title }) => `requests of this user to ${title.charAt(0).toLowerCase()}${title.slice(1)} leave no trace`,
-      )
+    : hidden.map(({ title }) => `requests of this user to ${uncapitalize(title)} leave no trace`)
 }

@@ -11,6 +11,7 @@ import type { IPBlock, NetworkPolicyRule } from './model.ts'
 export const API_SERVER: AddressEndpoint = {
   type: 'address',
   title: 'kube-apiserver',
+  requestName: 'kube-system/kube-apiserver',
   ip: undefined,
   unknown: true,
   isApiServer: true,

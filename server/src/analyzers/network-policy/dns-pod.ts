@@ -27,4 +27,5 @@ export const DNS_POD: PodEndpoint = {
     ports: dnsContainerPorts(53),
   }),
   title: 'cluster DNS',
+  requestName: 'kube-system/kube-dns',
 }

@@ -43,12 +43,13 @@ export const defaultRolesAt: (version: Minor) => ReadonlyMap<string, DefaultRole
 })
 
 function defaultRole(
-  title: string,
+  /** "NAME" or "NAMESPACE/NAME". */
+  key: string,
   above: string | undefined,
   version: Minor,
   parts: Pick<Partial<AnyRole & { aggregationRule: AggregationRule }>, 'rules' | 'aggregationRule'>,
 ): [string, DefaultRole] {
-  const [name = '', namespace = ''] = title.split('/').reverse()
+  const [name = '', namespace = ''] = key.split('/').reverse()
   const labels = new Map([['kubernetes.io/bootstrapping', 'rbac-defaults']])
   if (above !== undefined) labels.set(`${AGGREGATE}${above}`, 'true')
   const noMetadata = {
@@ -66,7 +67,7 @@ function defaultRole(
     namespace === ''
       ? { ...common, kind: 'ClusterRole', aggregationRule: undefined, ...parts }
       : { ...common, kind: 'Role', ...parts }
-  return [`${model.kind} ${title}`, { model, subjects: defaultSubjectsOf(title, version) }]
+  return [`${model.kind} ${key}`, { model, subjects: defaultSubjectsOf(key, version) }]
 }
 
 const aggregating = (name: string): AggregationRule => ({
@@ -81,8 +82,10 @@ const aggregating = (name: string): AggregationRule => ({
  * Whether installed operators usually add rules for such a request to a default role: those for their own resources to
  * admin, edit and view.
  */
-export const canOperatorsExtendRole = (title: string, { resourceRequest, apiGroup }: RequestAttributes): boolean =>
-  resourceRequest && !isBuiltInGroup(apiGroup) && title.startsWith('ClusterRole ') && AGGREGATED.has(title.slice(12))
+export const canOperatorsExtendRole = (
+  { kind, metadata }: AnyRole,
+  { resourceRequest, apiGroup }: RequestAttributes,
+): boolean => resourceRequest && !isBuiltInGroup(apiGroup) && kind === 'ClusterRole' && AGGREGATED.has(metadata.name)
 
 /** Whether every cluster creates a role with this name, in some version. */
 export const isDefaultRoleName = (name: string): boolean =>

@@ -37,6 +37,10 @@ export interface GrantedRole {
   role: IndexedRole | undefined
   /** Whether it is a default role that every cluster has. */
   isDefault: boolean
+  /** The definition of a default role that the files do not replace. */
+  defaultModel?: AnyRole
+  /** The binding is a patch that only adds subjects, or a template fills in the role's kind. */
+  isUnnamed?: boolean
   /** If it is not in the files, a role with the same name that this binding does not grant. */
   sameName?: IndexedRole | undefined
   /** It is in a running cluster whose roles of this kind could not be listed. */
@@ -199,9 +203,6 @@ const keyOfRole = ({ model, namespace }: IndexedRole): string => objectKey(model
 const roleKey = (roleRef: RoleName, namespace: string): string =>
   objectKey(roleRef.kind, roleRef.kind === 'Role' ? namespace : '', roleRef.name)
 
-/** The title of the role in a patch that only adds subjects, or if a template fills in its kind. */
-export const UNNAMED_ROLE = 'a role'
-
 function given(
   roleRef: RoleName,
   role: IndexedRole | DefaultRole | undefined,
@@ -211,10 +212,11 @@ function given(
   const isNamed = roleRef.name !== '' && !hasPlaceholder(roleRef.kind)
   const title = isNamed
     ? rbacObjectTitle(roleRef.kind, roleRef.kind === 'Role' ? namespace : '', roleRef.name)
-    : UNNAMED_ROLE
-  if (!role) return { title, role: undefined, isDefault: false, rules: [], complete: false }
+    : 'a role'
+  if (!role) return { title, isUnnamed: !isNamed, role: undefined, isDefault: false, rules: [], complete: false }
   const { rules, isCut } = aggregate(role.model)
-  if (!('object' in role)) return { title, role: undefined, isDefault: true, rules, complete: !isCut, isCut }
+  if (!('object' in role))
+    return { title, role: undefined, isDefault: true, defaultModel: role.model, rules, complete: !isCut, isCut }
   // If a template fills in the name, the role is unknown.
   return {
     title: role.title,

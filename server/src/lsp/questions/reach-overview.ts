@@ -67,24 +67,13 @@ function findDecidingPlace(reach: Reach, { from, to, verdict }: PeerConnection):
 }
 
 /**
- * Maps components that every cluster has to their names in a request. A list of connections has no id for them, so the
- * keys have to match their titles there.
- */
-const CLUSTER_ENDS: ReadonlyMap<string, string> = new Map([
-  ['cluster DNS', 'kube-system/kube-dns'],
-  ['kube-apiserver', 'kube-system/kube-apiserver'],
-])
-
-/**
  * Returns how a request names one end of a connection. Returns undefined for an end that a request cannot name, such as
  * the pods of a rule's peer or "*.example.com".
  */
 function nameInRequest(end: PeerMember): string | undefined {
   if ('uri' in end) return nameWorkload(end)
   if ('ranges' in end && end.ranges.length > 0) return chooseAddress(end)
-  // An end without addresses can be a host name of a Cilium policy. A dot in its title is taken as the sign of one.
-  const isHostName = 'ranges' in end && end.title.includes('.') && isValidEnd(end.title)
-  return isHostName ? end.title : CLUSTER_ENDS.get(end.title)
+  return end.requestName !== undefined && isValidEnd(end.requestName) ? end.requestName : undefined
 }
 
 function nameWorkload({ title, namespace, podLabels }: ReachWorkload): string | undefined {

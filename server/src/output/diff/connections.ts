@@ -2,6 +2,7 @@
 import { invertPortRanges, portRangesInWords } from '../../analyzers/port-ranges.ts'
 import type { AllowedPeers, ConnectionChange, WorkloadChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listAnd } from '../../base/wording.ts'
@@ -102,19 +103,19 @@ function allowedLines(side: Side, peers: readonly AllowedPeers[]): DraftLine[] {
   if (peers.length === 0) return [{ sign: '=', text: `${label}: nothing` }]
   return [...groupBy(peers, ({ ports, dependsOn }) => JSON.stringify([ports, dependsOn])).values()].flatMap(alike => {
     const [first] = alike as [AllowedPeers]
-    return packNames(distinct(alike.map(({ name }) => name))).map(names =>
+    return packNames(distinctBy(alike, ({ name }) => name)).map(names =>
       draftDiffLine('=', `${label}: ${listAnd(names)} on ${portsInShort(first.ports)}`, first),
     )
   })
 }
 
 /** Short names share a line. Nothing may follow an exception, because it would read as a part of it. */
-function packNames(names: readonly string[]): string[][] {
+function packNames(peers: readonly AllowedPeers[]): string[][] {
   const lines: string[][] = []
-  for (const name of names) {
+  for (const [index, { name }] of peers.entries()) {
     const last = lines.at(-1)
     const hasRoom = last && listAnd([...last, name]).length <= DISPLAY_LIMITS.narrowColumns
-    if (hasRoom && !last.at(-1)?.includes(' but ')) last.push(name)
+    if (hasRoom && !peers[index - 1]?.hasException) last.push(name)
     else lines.push([name])
   }
   return lines

@@ -1,5 +1,5 @@
 /** A diff as people read it: in blocks, each for one changed line and all that it affects alike. */
-import { countPermissions, formatSubjectName, UNKNOWN_DANGER } from '../../analyzers/granted-rule.ts'
+import { countPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Diff, DiffEntry, DiffLocation, NotCompared, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -92,9 +92,9 @@ export function formatDiffTotals(given: Diff): string {
   const count = <T>(items: readonly T[], passes: (item: T) => unknown) => items.filter(passes).length
   const linesThatCount = (total: DraftLine['counts']) => count(connections, ({ counts }) => counts === total)
   const [isolated, deselected] = [linesThatCount('isolated'), linesThatCount('deselected')]
-  const maybeDangerous = sum(permissions.filter(({ danger }) => danger === UNKNOWN_DANGER))
+  const maybeDangerous = sum(permissions.filter(({ isDangerUnknown }) => isDangerUnknown))
   const dangerous =
-    sum(permissions.filter(({ danger }) => danger && danger !== UNKNOWN_DANGER)) +
+    sum(permissions.filter(({ danger, isDangerUnknown }) => danger && !isDangerUnknown)) +
     count([...connections, ...audit, ...drivers], change => change.danger)
   const parts = [
     permissions.length > 0 && `${signed('permission', gained, lost)} for ${whose}`,

@@ -30,7 +30,7 @@ export function resourceHover(text: string, groups: readonly string[], form: Lis
   if (!resource) return joinParagraphs(`${inlineCode(text)} · resource`, unknownInWords(text, name, groups, version))
   if (subresource === undefined) return resourceInWords(resource, form, version)
   if (subresource !== '*') return subresourceInWords(resource, subresource, form, version)
-  const subresourceList = subresourcesInWords(resource, version) || 'it has none'
+  const subresourceList = listServedSubresources(resource, version).join(', ') || 'it has none'
   return joinParagraphs(
     `${inlineCode(text)} · pattern`,
     `${inlineCode(name)} itself and all of its subresources: ${subresourceList}.`,
@@ -57,15 +57,15 @@ function deadInWords(text: string, name: string, form: ListForm): string {
 function resourceInWords(resource: ApiResource, form: ListForm, version: Minor): string {
   const { kind, namespaced, verbs, group } = resource
   const owner = group === '' ? 'core group' : group
-  const subresources = subresourcesInWords(resource, version)
+  const subresources = listServedSubresources(resource, version)
+  const [noun, pronoun] = subresources.length > 1 ? ['subresources', 'them'] : ['subresource', 'it']
   const wildcardHint = hasWholeResource(form) ? `, or use ${inlineCode(`${resource.resource}/*`)}` : ''
   return joinParagraphs(
     `${inlineCode(resource.resource)} · ${kind} (${escapeMarkdown(owner)}), ${namespaced ? 'namespaced' : 'cluster-scoped'}`,
     `Verbs: ${verbs.join(', ')}.`,
-    subresources &&
-      (subresources.includes(', ')
-        ? `Does not include its subresources ${subresources}. List them${wildcardHint}.`
-        : `Does not include its subresource ${subresources}. List it${wildcardHint}.`),
+    subresources.length > 0
+      ? `Does not include its ${noun} ${subresources.join(', ')}. List ${pronoun}${wildcardHint}.`
+      : undefined,
     alsoInWords(resource),
     timesInWords(resource, version),
   )
@@ -93,11 +93,10 @@ function streamInWords({ connect, name }: Subresource, { grants }: ListForm): st
 }
 
 /** "pods/attach, pods/exec, …" in this version. */
-const subresourcesInWords = ({ resource, subresources }: ApiResource, version: Minor): string =>
+const listServedSubresources = ({ resource, subresources }: ApiResource, version: Minor): string[] =>
   [...subresources.values()]
     .filter(subresource => isServedAt(subresource, version))
     .map(({ name }) => inlineCode(`${resource}/${name}`))
-    .join(', ')
 
 /** Some objects are served in two groups, and a request is for only one of them. */
 function alsoInWords({ alsoIn }: ApiResource): string | undefined {

@@ -2,7 +2,7 @@ import type { ApiRequest } from '../../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
-import { CAVEATS, isAuditLevelUncertain } from '../../audit-caveats.ts'
+import { isAuditLevelUncertain } from '../../audit-caveats.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Outline, Template } from '../../editing.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
@@ -24,7 +24,7 @@ function answer(explanation: ExplanationDraft): string {
   const outcomeText = rule
     ? `${levelInWords(rule.level, outcome.level)} · rule ${rule.index + 1} of ${count}`
     : 'not logged · no rule matches'
-  if (outcome.dependsOn.includes(CAVEATS.rejected)) return `rejected policy; otherwise ${outcomeText}`
+  if (outcome.caveats?.includes('rejected')) return `rejected policy; otherwise ${outcomeText}`
   if (isAuditLevelUncertain(outcome)) return `depends; otherwise ${outcomeText}`
   return policy.incomplete ? `${outcomeText}, as written` : outcomeText
 }

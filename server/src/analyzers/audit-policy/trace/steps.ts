@@ -39,6 +39,7 @@ export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttribut
     label,
     result: truthToStepResult(answer),
     reason: conditionFailureInWords(failed),
+    brief: failureCauseInWords(failed),
     at: atValue(failed.at),
   }
   if (!isNearMiss(failures, evaluations, request)) return step

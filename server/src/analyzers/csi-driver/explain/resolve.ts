@@ -47,7 +47,8 @@ function podOf({ kind, name, object }: Workload): string {
 function missingPod(namespace: string, name: string, cluster: ManifestCluster, source: string): string {
   const asked = `${namespace}/${name}`
   const names = cluster.workloads.map(podTitle)
-  const near = findNearestWord(asked, names) ?? names.find(title => title.endsWith(`/${name}`))
+  const namesake = cluster.workloads.find(workload => workload.name === name)
+  const near = findNearestWord(asked, names) ?? (namesake && podTitle(namesake))
   if (near !== undefined)
     return `There is no pod ${quoteIfNeeded(asked)} in ${source}. Did you mean ${quoteIfNeeded(near)}?`
   const withVolumes = cluster.workloads.filter(workload => readPodStorage(workload).volumes.length > 0).map(podTitle)

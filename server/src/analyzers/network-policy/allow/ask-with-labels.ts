@@ -53,7 +53,7 @@ function withSuggestedLabels(
  * about labels, so these are only shown as an example, and no edit relies on them.
  */
 function suggestLabels(pod: PodEndpoint, { index }: Evaluator): Labels {
-  const name = pod.title.slice(pod.title.lastIndexOf('/') + 1)
+  const { name = '' } = pod
   const lengthInName = (word: string) => (`${name}-`.startsWith(`${word}-`) ? word.length : 0)
   const namesakes = selectPolicies(pod, index)
     .map(({ indexed: { policy } }) => ({

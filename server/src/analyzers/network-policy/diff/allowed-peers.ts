@@ -12,7 +12,7 @@ import type { TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import { type AddressGroup, groupAddressesByRules } from '../reach/address-groups.ts'
 import { allowedPortsAsWritten, describeSideDependency } from '../reach/sides.ts'
-import { createPodNamer, endOfAddressGroups, type PodNamer } from './end-names.ts'
+import { createPodNamer, nameAddressGroups, type PodNamer } from './end-names.ts'
 import type { EndClass, Member, NetworkVersion } from './ends.ts'
 
 /** The pods of one version. */
@@ -83,8 +83,8 @@ export function groupAllowedPeers(links: readonly Link[], namer: PodNamer): Allo
     const addresses = alike.flatMap(link => link.addresses)
     const names = [
       ...namer.namesOf(alike.flatMap(({ members }) => members)),
-      ...(addresses.length > 0 ? [endOfAddressGroups(addresses).name] : []),
+      ...(addresses.length > 0 ? [nameAddressGroups(addresses)] : []),
     ]
-    return names.map(name => ({ name, ports, ...(gap !== undefined && { dependsOn: [gap] }) }))
+    return names.map(peerName => ({ ...peerName, ports, ...(gap !== undefined && { dependsOn: [gap] }) }))
   })
 }

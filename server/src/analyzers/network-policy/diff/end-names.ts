@@ -1,18 +1,18 @@
-import type { ConnectionEnd } from '../../../api/diff.ts'
+import type { AllowedPeers, ConnectionEnd } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
 import { joinShortList, unquoted } from '../../quoting.ts'
 import { type AddressGroup, joinIpRanges } from '../reach/address-groups.ts'
-import { addressesInWords } from '../reach/address-words.ts'
-import { OTHER_POD } from '../reach/endpoints.ts'
-import { ANY_NAME } from '../reach/named-ends.ts'
+import { addressesInWords, hasAddressExceptions } from '../reach/address-words.ts'
 import type { Member } from './ends.ts'
 import { podNamespaceInWords } from './unseen-pods.ts'
 
+export type PeerName = Pick<AllowedPeers, 'name' | 'hasException'>
+
 export interface PodNamer {
   /** Few words for each part of these pods: "every pod in shop but shop/db", "ops/backup". */
-  namesOf(members: readonly Member[]): string[]
+  namesOf(members: readonly Member[]): PeerName[]
   endOf(members: readonly Member[]): ConnectionEnd
 }
 
@@ -20,25 +20,36 @@ export function createPodNamer(everyMember: readonly Member[]): PodNamer {
   // A pod with hostNetwork counts as its node, so it is not an exception to "every pod".
   const podNetwork = everyMember.filter(({ pod }) => !pod.hostNetwork)
   const byNamespace = groupBy(podNetwork, ({ pod }) => pod.namespace)
-  const partsOf = (members: readonly Member[], canExclude: boolean): string[] =>
+  const partsOf = (members: readonly Member[], canExclude: boolean): PeerName[] =>
     [...groupBy(members, ({ pod }) => pod.namespace)].flatMap(([namespace, present]) => {
       const missing = without(byNamespace.get(namespace) ?? [], present)
       const isWhole =
         namespace !== '' && present.some(isWithoutLabels) && missing.length <= (canExclude ? present.length - 1 : 0)
-      if (!isWhole) return titlesOf(present)
-      return `${canExclude ? 'every pod' : 'those'} in ${podNamespaceInWords(namespace)}${but(titlesOf(missing))}`
+      if (!isWhole) return titlesOf(present).map(name => ({ name }))
+      return withExceptions(
+        `${canExclude ? 'every pod' : 'those'} in ${podNamespaceInWords(namespace)}`,
+        titlesOf(missing),
+      )
     })
   const namesOf: PodNamer['namesOf'] = members => {
     const parts = partsOf(members, true)
-    if (!members.some(({ title }) => title === OTHER_POD.title)) return parts
+    if (!members.some(({ pod }) => pod.representsOthers)) return parts
     const missing = partsOf(without(podNetwork, members), false)
-    return missing.length <= parts.length ? [`every pod${but(missing)}`] : parts
+    return missing.length <= parts.length
+      ? [
+          withExceptions(
+            'every pod',
+            missing.map(({ name }) => name),
+          ),
+        ]
+      : parts
   }
   return {
     namesOf,
     endOf(members) {
       const workloads = members.flatMap(({ title, pod }) => (pod.workload ? title : []))
-      return { name: joinShortList(namesOf(members), 'and', unquoted), ...(workloads.length > 0 && { workloads }) }
+      const names = namesOf(members).map(({ name }) => name)
+      return { name: joinShortList(names, 'and', unquoted), ...(workloads.length > 0 && { workloads }) }
     },
   }
 }
@@ -59,8 +70,15 @@ function titlesOf(members: readonly Member[]): string[] {
   return members.filter(member => !isIncluded(member)).map(({ title }) => title)
 }
 
-const but = (names: readonly string[]): string =>
-  names.length > 0 ? ` but ${joinShortList(names, 'and', unquoted)}` : ''
+const withExceptions = (name: string, exceptions: readonly string[]): PeerName =>
+  exceptions.length > 0
+    ? { name: `${name} but ${joinShortList(exceptions, 'and', unquoted)}`, hasException: true }
+    : { name }
+
+export function nameAddressGroups(groups: readonly AddressGroup[]): PeerName {
+  const hasException = hasAddressExceptions(joinIpRanges(groups.flatMap(group => group.ranges)))
+  return { name: endOfAddressGroups(groups).name, ...(hasException && { hasException }) }
+}
 
 export function endOfAddressGroups(groups: readonly AddressGroup[]): ConnectionEnd {
   const ranges = joinIpRanges(groups.flatMap(group => group.ranges))
@@ -77,7 +95,7 @@ export function endOfAddressGroups(groups: readonly AddressGroup[]): ConnectionE
 
 /** Half of IPv4, since two halves are a common way around checks for 0.0.0.0/0, or as much as the global part of IPv6. */
 export function coversInternet(groups: readonly AddressGroup[]): boolean {
-  if (groups.some(({ example }) => example.title === ANY_NAME)) return true
+  if (groups.some(({ example }) => example.type === 'address' && example.hostName === '*')) return true
   const ranges = groups.flatMap(group => group.ranges)
   return (
     countAddresses(ranges.filter(({ family }) => family === 4)) >= 1n << 31n || countAddresses(ranges) >= 1n << 125n

@@ -1,6 +1,7 @@
 import { PHRASES_LIMIT, shortenList } from '../../../base/wording.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { formatShortList, joinShortList, quoteIfNeeded } from '../../quoting.ts'
 
 /** "pods with app=web and a label tier", "every pod" */
@@ -34,11 +35,13 @@ const namespaceNames = (condition: LabelCondition | undefined): readonly string[
 
 /** "…" for conditions that a template fills in. */
 function wordsOf(selector: LabelSelector): string[] {
-  const words = conditionsOf(selector).map(conditionInWords)
-  return selector.incomplete && !words.some(hasMark) ? [...words, '…'] : words
+  const conditions = conditionsOf(selector)
+  const words = conditions.map(conditionInWords)
+  return selector.incomplete && !conditions.some(isTemplated) ? [...words, '…'] : words
 }
 
-const hasMark = (words: string): boolean => words.includes('{{…}}')
+const isTemplated = ({ key, operator, values }: LabelCondition): boolean =>
+  [key, operator, ...values].some(hasPlaceholder)
 
 const allInWords = (wanted: readonly string[]): string => shortenList(wanted, PHRASES_LIMIT).join(' and ')
 

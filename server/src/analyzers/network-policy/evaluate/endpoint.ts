@@ -12,6 +12,8 @@ export type Endpoint = PodEndpoint | AddressEndpoint
 export type Location = 'pod' | 'host' | 'remote-node' | 'world' | 'ingress'
 
 interface EndpointBase {
+  /** How a request names a host or a cluster component that is not in the files: "kube-system/kube-dns". */
+  requestName?: string
   /** Where it can be, if the other end tells more than `locationsOfEndpoint` knows. */
   locations?: readonly Location[]
 }
@@ -20,6 +22,8 @@ export interface PodEndpoint extends Labeled, EndpointBase {
   type: 'pod'
   /** "shop/web", "shop/(app=web)". */
   title: string
+  /** The name of the pod, workload or Service that a request names. Missing for pods that it selects by labels. */
+  name?: string | undefined
   namespace: string
   namespaceLabels: Labels
   /** It is unknown which namespace this is, so it may also have other labels. */
@@ -46,6 +50,8 @@ export interface PodEndpoint extends Labeled, EndpointBase {
   /** The pod with this name, not another replica. */
   podName: string | undefined
   workload: Workload | undefined
+  /** It represents the pods of all namespaces that neither the files nor a rule name. */
+  representsOthers?: true
 }
 
 export interface AddressEndpoint extends EndpointBase {

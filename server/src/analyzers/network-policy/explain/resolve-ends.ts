@@ -59,7 +59,9 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
   if ('workload' in end) {
     const { kind, name } = end.workload
     const workload = findNamedWorkload(cluster.workloadsIn(namespace), kind, name)
-    return { end: podEndpoint({ title: formatNamespacedName(namespace, name), namespace, workload, given }, cluster) }
+    return {
+      end: podEndpoint({ title: formatNamespacedName(namespace, name), name, namespace, workload, given }, cluster),
+    }
   }
   if ('podName' in end) return namedEnd(namespace, end.podName, given, cluster)
   const labels = given ?? new Map<string, string>()
@@ -102,7 +104,7 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
   }
   const title = formatNamespacedName(namespace, name)
   const podName = workloadMatch?.isWholeWorkload ? undefined : name
-  return { end: podEndpoint({ title, namespace, workload: workloadMatch?.workload, given, podName }, cluster) }
+  return { end: podEndpoint({ title, name, namespace, workload: workloadMatch?.workload, given, podName }, cluster) }
 }
 
 /** The pods of a Service. The Service of the API server, and others without a selector, have addresses instead. */
@@ -116,14 +118,14 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
     return { end: { type: 'address', title, ip: undefined, unknown: true } }
   const isService = true
   if (!service)
-    return { end: podEndpoint({ title, namespace, workload: undefined, given: undefined }, cluster), isService }
+    return { end: podEndpoint({ title, name, namespace, workload: undefined, given: undefined }, cluster), isService }
   const selected = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
   const workloads = cluster.workloadsIn(namespace).filter(({ labels }) => selectsLabels(selected, labels))
   const [workload, ...more] = workloads
   if (workload && more.length === 0)
-    return { end: podEndpoint({ title, namespace, workload, given: undefined }, cluster), isService, service }
+    return { end: podEndpoint({ title, name, namespace, workload, given: undefined }, cluster), isService, service }
   // No file shows the pods, or several workloads do: they have the labels that the Service selects, and others.
-  const pod = podEndpoint({ title, namespace, workload: undefined, given: service.selector }, cluster)
+  const pod = podEndpoint({ title, name, namespace, workload: undefined, given: service.selector }, cluster)
   const ports =
     workload?.ports.filter(port =>
       more.every(otherWorkload => otherWorkload.ports.some(otherPort => isSamePort(otherPort, port))),
@@ -143,7 +145,7 @@ function entityEndpoint(text: string, entity: Entity): Endpoint {
 export function endpointOfWorkload(workload: Workload, cluster: ManifestCluster): PodEndpoint {
   const { kind, namespace, name } = workload
   const pod = podEndpoint(
-    { title: formatNamespacedName(namespace, name), namespace, workload, given: undefined },
+    { title: formatNamespacedName(namespace, name), name, namespace, workload, given: undefined },
     cluster,
   )
   return kind === 'Pod' ? { ...pod, podName: name } : pod
@@ -151,6 +153,7 @@ export function endpointOfWorkload(workload: Workload, cluster: ManifestCluster)
 
 interface KnownPod {
   title: string
+  name?: string
   namespace: string
   workload: Workload | undefined
   /** Labels in the request, which override those in the file. */
@@ -162,12 +165,16 @@ interface KnownPod {
 const isAssumedNamespace = (namespace: string, cluster: ManifestCluster): boolean =>
   namespace !== FILES_NAMESPACE && !hasPlaceholder(namespace) && !cluster.namespaces.has(namespace)
 
-function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, cluster: ManifestCluster): PodEndpoint {
+function podEndpoint(
+  { title, name, namespace, workload, given, podName }: KnownPod,
+  cluster: ManifestCluster,
+): PodEndpoint {
   const running = workload && !given ? labelsOfRunningPods(workload, podName) : undefined
   const written = cluster.namespaces.get(namespace)
   return {
     type: 'pod',
     title,
+    name,
     namespace,
     namespaceLabels: cluster.namespaceLabels(namespace),
     isNamespaceUnknown: namespace === FILES_NAMESPACE,
@@ -203,7 +210,9 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
   if (pod) {
     const { namespace, name } = pod
     const title = `${text} (${formatNamespacedName(namespace, name)})`
-    return { end: { ...podEndpoint({ title, namespace, workload: pod, given: undefined }, cluster), podName: name } }
+    return {
+      end: { ...podEndpoint({ title, name, namespace, workload: pod, given: undefined }, cluster), podName: name },
+    }
   }
   const service =
     ip &&

@@ -9,6 +9,13 @@ export function addressesInWords(ranges: readonly IpRange[]): string {
   return [v4, v6].flatMap(cover => (cover ? [coverInWords(cover)] : [])).join(', ')
 }
 
+/** Whether `addressesInWords` names a range with exceptions. */
+export function hasAddressExceptions(ranges: readonly IpRange[]): boolean {
+  const covers = [4, 6].map(family => coverOf(ranges.filter(range => range.family === family)))
+  const isEveryAddress = covers.every(cover => cover?.every)
+  return covers.some(cover => cover && cover.gaps.length > 0 && (isEveryAddress || isShorterByGaps(cover)))
+}
+
 interface Cover {
   ranges: readonly IpRange[]
   /** The smallest network that contains all of them. */
@@ -38,9 +45,12 @@ function gapsIn({ family, first, last }: IpRange, ranges: readonly IpRange[]): I
   })
 }
 
+const isShorterByGaps = ({ ranges, gaps }: Cover): boolean => costOf(ranges) > costOf(gaps)
+
 /** Described by the gaps if that is shorter. */
-function coverInWords({ ranges, network, every, gaps }: Cover): string {
-  if (costOf(ranges) < 1 + costOf(gaps)) return formatShortList(ranges.map(rangeInWords), unquoted)
+function coverInWords(cover: Cover): string {
+  const { ranges, network, every, gaps } = cover
+  if (!isShorterByGaps(cover)) return formatShortList(ranges.map(rangeInWords), unquoted)
   return withGaps(every ? `any IPv${network.family} address` : rangeInWords(network), gaps)
 }
 

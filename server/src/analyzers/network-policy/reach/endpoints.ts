@@ -35,6 +35,7 @@ export const OTHER_POD: PodEndpoint = {
   title: 'pods of other namespaces',
   portsKnown: false,
   unknown: true,
+  representsOthers: true,
 }
 
 /** "shop/web", with the kind if several have the same name; "web" if the namespace is unknown. */

@@ -11,8 +11,6 @@ export const NODES: AddressEndpoint = { type: 'address', title: 'nodes', ip: und
 export const OWN_NODE: AddressEndpoint = { ...NODES, title: "the pod's node", locations: ['host'] }
 export const OTHER_NODES: AddressEndpoint = { ...NODES, title: 'other nodes', locations: ['remote-node'] }
 
-export const ANY_NAME = 'any DNS name'
-
 const ENTITIES = new Map<string, readonly AddressEndpoint[]>([
   [API_SERVER_ENTITY, [API_SERVER]],
   ['ingress', [{ type: 'address', title: "Cilium's Ingress", ip: undefined, locations: INGRESS }]],
@@ -41,8 +39,10 @@ function endsOf({ target, when = true }: Peer): readonly AddressEndpoint[] {
 /** The wildcards stay in the name, so that no narrower pattern matches it. */
 const hostFor = (written: string, pattern: string) => ({
   type: 'address' as const,
-  title: pattern === '*' ? ANY_NAME : displayText(written),
+  title: pattern === '*' ? 'any DNS name' : displayText(written),
   ip: undefined,
   unknown: true,
   hostName: pattern.replace('**.', '*.*.'),
+  // A request reads a name without a dot as a pod.
+  ...(written.includes('.') && { requestName: displayText(written) }),
 })

@@ -57,6 +57,7 @@ export function* evaluateClassPairs(
       addressesFor(side, subject).map(({ title, ranges, example }) => ({
         title,
         ranges,
+        ...(example.requestName !== undefined && { requestName: example.requestName }),
         verdict: side === 'egress' ? verdictOf(subject, example) : verdictOf(example, subject),
       })),
     isIsolated: (side, { subject }) => sides.numberPolicies(side, evaluator.policies(side, subject)).length > 0,

@@ -142,7 +142,12 @@ function describe(
   })
   return [
     ...workloads,
-    ...unseen.map(({ title }, i) => ({ type: 'others' as const, title, group: groups.at(i - unseen.length) ?? 0 })),
+    ...unseen.map(({ title, requestName }, i) => ({
+      type: 'others' as const,
+      title,
+      ...(requestName !== undefined && { requestName }),
+      group: groups.at(i - unseen.length) ?? 0,
+    })),
   ]
 }
 

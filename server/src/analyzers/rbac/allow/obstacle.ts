@@ -124,7 +124,7 @@ function createGrant(grantee: Grantee, context: ExplainContext): Grant {
   const held = () => collectGrants(user, groups, index).rules.map(({ effective }) => effective.rule)
   const describe = (rules: readonly GrantedRule[], namespace: string): Pick<Remedy, 'danger' | 'isStated'> => ({
     danger:
-      rules.map(rule => describeDanger(rule, namespace, held, index, `User ${user}`)).find(Boolean) ??
+      rules.map(rule => describeDanger(rule, namespace, held, index, `User ${user}`)?.text).find(Boolean) ??
       (rules.some(hasWildcard) ? 'do all that the wildcard matches' : undefined),
     isStated: change =>
       formatSubjectName(change.subject) === formatSubjectName(subjectOfUser(user)) &&

@@ -24,6 +24,8 @@ export interface BucketGrant {
   namespace: string
   resource: string
   patterns: string[]
+  /** A template fills in the patterns. */
+  isUnknown: boolean
   suspects: [Suspect, ...Suspect[]]
 }
 
@@ -46,9 +48,10 @@ export function listBucketGrants(
     return names.resources.flatMap(resource => {
       const write = { user: nameOfHolder(holder), groups: [], resource, namespace, bucket: '', names }
       const evaluated = evaluateBucketBinding(binding, write, index, () => annotation)
-      const patterns =
-        evaluated?.result === 'unknown' ? [UNKNOWN_BUCKETS] : evaluated ? allowedBucketPatterns(evaluated) : []
-      return patterns.length > 0 ? { holder, namespace, resource, patterns, suspects } : []
+      if (!evaluated) return []
+      const isUnknown = evaluated.result === 'unknown'
+      const patterns = isUnknown ? [UNKNOWN_BUCKETS] : allowedBucketPatterns(evaluated)
+      return patterns.length > 0 ? { holder, namespace, resource, patterns, isUnknown, suspects } : []
     })
   })
   return distinctBy(grants, ({ namespace, resource, patterns }) => JSON.stringify([namespace, resource, patterns]))
@@ -109,7 +112,7 @@ export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group 
         const buckets = (isNew ? (isNarrower ? patterns : []) : fresh).filter(
           bucket => findUncoveredPermissions(toPolicyRule(rule), namespace, wantedFor(bucket)).length > 0,
         )
-        const dependsOn = buckets.includes(UNKNOWN_BUCKETS) ? [FILLED_IN.on] : []
+        const dependsOn = grant.isUnknown ? [FILLED_IN.on] : []
         return buckets.length > 0
           ? { holding: { ...holding, holder, namespace }, effective, rule, buckets, dependsOn, suspects }
           : []

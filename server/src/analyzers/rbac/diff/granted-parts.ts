@@ -10,7 +10,7 @@ import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { formatCount } from '../../../base/wording.ts'
 import type { Suspect, Version } from '../../../objects/changes.ts'
 import { canDifferFromText } from '../../../objects/object.ts'
-import { countPermissions, UNKNOWN_DANGER } from '../../granted-rule.ts'
+import { countPermissions, type Danger, UNKNOWN_DANGER } from '../../granted-rule.ts'
 import { FILLED_IN } from '../../truth.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import type { findMissingBuckets } from '../allow/buckets.ts'
@@ -45,7 +45,7 @@ export interface Holder {
 
 interface Permission {
   rule: GrantedRule
-  danger?: string | undefined
+  danger?: Danger | undefined
   keptFor?: string[]
 }
 
@@ -145,7 +145,7 @@ function partsOf(
   const heldRules = rulesOfHoldings(holder.holdings)
   if (!budget.spend(rules.other.length + rules.leftOut.length + heldRules.length, place)) return []
   const key = JSON.stringify([
-    [holder.version, numberOf(effective.rule), namespace, describeDangerOfHolder(holding.holder)],
+    [holder.version, numberOf(effective.rule), namespace, describeDangerOfHolder(holding.holder)?.text],
     [rules.other.map(numberOf), rules.leftOut.map(roleRuleKey), heldRules.filter(canImpersonate).map(numberOf)],
   ])
   const steps = countPermissions(effective.rule) * (STEPS.breakDown + rules.other.length + rules.leftOut.length)

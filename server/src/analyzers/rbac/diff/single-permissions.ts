@@ -6,7 +6,7 @@ import { findVirtualResource } from '../../../kubernetes/well-known.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { canBecomeText } from '../../../yaml/placeholder.ts'
 import { withoutSubresource } from '../../access-lists/access-lists.ts'
-import { UNKNOWN_DANGER } from '../../granted-rule.ts'
+import { type Danger, UNKNOWN_DANGER } from '../../granted-rule.ts'
 import { breakDownRule, EVERY_NAME } from '../evaluate/escalation.ts'
 import { roleRuleAllows } from '../evaluate/match.ts'
 import { findNamespacedVerbs, isClusterScopedItem } from '../lint/cluster-scoped.ts'
@@ -70,21 +70,21 @@ export function describeDanger(
   held: () => readonly PolicyRule[],
   index: RbacIndex,
   holder = '',
-): string | undefined {
+): Danger | undefined {
   const rule = toPolicyRule(single)
   const needsOthers = matchEscalationTable(rule).some(({ escalation }) => escalation.needs)
   const escalatingPermission = findEscalations([rule, ...(needsOthers ? held() : [])], createNameLimiter(index)).find(
     permission => permission.rule === rule && canGrantEscalation(namespace, permission.escalation),
   )
-  if (escalatingPermission) return escalatingPermission.escalation.what
+  if (escalatingPermission) return { text: escalatingPermission.escalation.what }
   const dangerOfHolder = describeDangerOfHolder(holder)
   const mayEscalate = canBecomeEscalation(rule, namespace) || bindsUnknownRole(rule, namespace, index)
   return dangerOfHolder ?? (mayEscalate ? UNKNOWN_DANGER : undefined)
 }
 
 /** The danger of every permission of a holder that is anonymous, or that a template can make anonymous. */
-export function describeDangerOfHolder(holder: string): string | undefined {
-  if (EVERYBODY.get(holder) === 'anonymous') return 'do this without logging in'
+export function describeDangerOfHolder(holder: string): Danger | undefined {
+  if (EVERYBODY.get(holder) === 'anonymous') return { text: 'do this without logging in' }
   const mayBeAnonymous = [...EVERYBODY].some(([name, who]) => who === 'anonymous' && canBecomeText(holder, name))
   return mayBeAnonymous ? UNKNOWN_DANGER : undefined
 }

@@ -26,25 +26,24 @@ export function subjectHover(
       groupMembersInWords(name),
       known(collectGrants(undefined, [name], index), hasDeployed),
     )
-  const user = kind === 'ServiceAccount' ? userOfAccountSubject(subject, binding.model) : name
+  if (kind !== 'ServiceAccount')
+    return permissionsHover(title, wellKnownUserInWords(name), grantsOfUser(name, index, hasDeployed))
+  const user = userOfAccountSubject(subject, binding.model)
   return user === undefined ? undefined : serviceAccountHover(title, user, index, hasDeployed)
 }
 
 /** The same for a service account's own object. */
 export const serviceAccountHover = (title: string, user: string, index: RbacIndex, hasDeployed: boolean): string =>
-  permissionsHover(title, userWords(title, user), known(collectGrants(user, impliedGroups(user), index), hasDeployed))
+  permissionsHover(title, `In requests it is the user ${inlineCode(user)}.`, grantsOfUser(user, index, hasDeployed))
+
+const grantsOfUser = (user: string, index: RbacIndex, hasDeployed: boolean): Granted =>
+  known(collectGrants(user, impliedGroups(user), index), hasDeployed)
 
 /** If a document is checked alone, the contents of other files are unknown. */
 const known = ({ unknown, ...granted }: Granted, hasDeployed: boolean): Granted => ({
   ...granted,
   unknown: hasDeployed ? unknown.filter(({ given }) => !given.complete) : [],
 })
-
-function userWords(title: string, user: string): string | undefined {
-  return title.startsWith('ServiceAccount')
-    ? `In requests it is the user ${inlineCode(user)}.`
-    : wellKnownUserInWords(user)
-}
 
 function permissionsHover(title: string, who: string | undefined, { rules, leftOut, unknown }: Granted): string {
   const lines = rules.slice(0, DISPLAY_LIMITS.items).map(({ effective, binding }) => {

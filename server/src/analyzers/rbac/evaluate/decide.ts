@@ -59,7 +59,9 @@ export function listDefaultGrants(
       firstAllowing(index.rulesOf({ model }), request).rule !== undefined)
   return [...index.defaults].flatMap(([role, known]) => {
     const subjects = known.subjects.filter(subject => !names || names.includes(subject))
-    return subjects.length > 0 && isAllowing(known) ? subjects.map(subject => ({ role, subject })) : []
+    return subjects.length > 0 && isAllowing(known)
+      ? subjects.map(subject => ({ role, roleName: known.model.metadata.name, subject }))
+      : []
   })
 }
 
@@ -156,7 +158,7 @@ function createBindingEvaluator(request: RequestAttributes, index: RbacIndex): E
  * roles are incomplete for the request.
  */
 function grantedFor(request: RequestAttributes, given: GrantedRole): GrantedRole {
-  if (!given.isDefault || !canOperatorsExtendRole(given.title, request)) return given
+  if (!given.defaultModel || !canOperatorsExtendRole(given.defaultModel, request)) return given
   const isExtended = given.rules.some(({ rule }) => rule.apiGroups.includes(request.apiGroup))
   return isExtended ? given : { ...given, complete: false }
 }

@@ -76,6 +76,7 @@ export interface UnboundRole extends Pick<BindingResult, 'rule' | 'nearest'> {
 /** A default role that every cluster grants: "ClusterRole system:discovery", "Group system:authenticated". */
 export interface DefaultGrant {
   role: string
+  roleName: string
   subject: string
 }
 

@@ -9,23 +9,22 @@ import type { RbacContext } from '../rbac-context.ts'
 /**
  * For a rule that reports entries which match no request. Anyone who writes a role or a binding must have each entry that
  * it grants, and kube-apiserver compares them literally. So in a role that can do that, such an entry may have an effect:
- * hints are left out, and the other problems say so.
+ * hints are left out, and the other problems say so. The rule's messages use "{matches} nothing", which only becomes
+ * "grants nothing" where that is true.
  */
 export const withDeadEntryCaveat = (rule: Rule<RbacContext>): Rule<RbacContext> => ({
   ...rule,
   run(target, version, memo = createRuleMemo(target, version)) {
-    const findings = rule.run(target, version, memo)
+    const findings = rule.run(target, version, memo, { matches: 'grants' })
     if (findings.length === 0 || !memo(grantsOwnEntries)) return findings
-    return findings.filter(({ severity }) => severity !== 'hint').map(withCaveat)
+    const reworded = rule.run(target, version, memo, { matches: 'matches' })
+    return reworded.filter(({ severity }) => severity !== 'hint').map(withCaveat)
   },
 })
 
-const reword = (text: string): string => text.replace('grants nothing', 'matches no request')
-
 const withCaveat = (finding: Finding): Finding => ({
   ...finding,
-  message: `${reword(finding.message)} The role may still need it to create roles or bindings that contain it.`,
-  fixes: (finding.fixes ?? []).map(fix => ({ ...fix, title: reword(fix.title) })),
+  message: `${finding.message} The role may still need it to create roles or bindings that contain it.`,
 })
 
 /** What can be written, and the verb and resources with which kube-apiserver skips the comparison. */

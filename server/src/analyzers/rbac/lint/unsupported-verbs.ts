@@ -28,8 +28,8 @@ interface UnsupportedVerbs {
 
 const MESSAGES = {
   verb: '{verbs} {grants} nothing here: "{item}"{group} supports {has}.',
-  item: 'This rule grants nothing on "{item}"{group}, which supports {has}.',
-  rule: 'This rule grants nothing: "{item}"{group} supports {has}.',
+  item: 'This rule {matches} nothing on "{item}"{group}, which supports {has}.',
+  rule: 'This rule {matches} nothing: "{item}"{group} supports {has}.',
 }
 
 /** The check for the mistakes among them, which are recommended, or for the rest, which is only untidy. */

@@ -4,7 +4,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
-import { permissionTargetInWords } from '../../permission-words.ts'
+import { permissionTargetInWords, WITHOUT_CORE_GROUP } from '../../permission-words.ts'
 import { describeDanger, findUncoveredPermissions } from '../diff/single-permissions.ts'
 import { distinctRoleRules } from '../distinct-rules.ts'
 import { toPolicyRule } from '../model.ts'
@@ -31,9 +31,11 @@ export function createActionLister(
         ? verbs.map(verb => ({ apiGroups, resources, resourceNames, nonResourceURLs, verbs: [verb] }))
         : findUncoveredPermissions({ ...rule, verbs }, namespace, [])
     return parts.map(part => {
-      const danger = describeDanger(part, namespace, () => heldIn(namespace), index)
+      const danger = describeDanger(part, namespace, () => heldIn(namespace), index)?.text
       const verb = displayText(part.verbs?.[0] ?? '')
-      return { verb, target: permissionTargetInWords(toPolicyRule(part)), ...(danger && { danger }) }
+      const partRule = toPolicyRule(part)
+      const shortTarget = permissionTargetInWords(partRule, WITHOUT_CORE_GROUP)
+      return { verb, target: permissionTargetInWords(partRule), shortTarget, ...(danger && { danger }) }
     })
   }
 }

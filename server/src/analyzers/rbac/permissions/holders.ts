@@ -86,7 +86,7 @@ const reasonsOf = (...drafts: Pick<HoldersDraft, 'dependsOn'>[]): string[] => [
 ]
 
 /** Whether it is not for a controller of Kubernetes, which would be a long list. */
-const isForPeople = ({ role }: DefaultGrant): boolean => !role.includes(' system:controller:')
+const isForPeople = ({ roleName }: DefaultGrant): boolean => !roleName.startsWith('system:controller:')
 
 function holdersOfVerb(
   request: RequestAttributes,

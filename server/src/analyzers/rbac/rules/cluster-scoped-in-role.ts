@@ -58,12 +58,12 @@ const inRole = defineCheck<RbacContext>()({
 
 function removal(roleRule: RuleOfRole, index: number): FixPlan[] {
   const changes = removeRoleRuleItems(roleRule, 'resources', [index])
-  return changes ? [{ title: `Remove "${roleRule.rule.resources[index]}" (grants nothing)`, changes }] : []
+  return changes ? [{ title: `Remove "${roleRule.rule.resources[index]}" (matches nothing)`, changes }] : []
 }
 
 const throughRoleBinding = defineCheck<RbacContext>()({
   messages: {
-    all: 'This grants nothing: {what} {are} not in a namespace, and a RoleBinding covers only its own. Use a ClusterRoleBinding.',
+    all: 'This {matches} nothing: {what} {are} not in a namespace, and a RoleBinding covers only its own. Use a ClusterRoleBinding.',
     some: 'This RoleBinding does not grant access to {what}, which {are} not in a namespace. Use a ClusterRoleBinding.',
   },
   check({ model, object, context, hasDeployed }, { report }) {

@@ -23,12 +23,12 @@ export default defineRule<RbacContext>()({
     good: roleExample(['nonResourceURLs: [/metrics]\nverbs: [get]']),
   },
   messages: {
-    empty: 'An empty string grants nothing: no request has an empty path.',
-    slash: '"{url}" grants nothing: paths must start with "/".',
-    host: '"{url}" grants nothing: use only the path, without the host.',
-    query: '"{url}" grants nothing: paths are compared without the query string.',
-    star: '"{url}" grants nothing: "*" is a wildcard only at the end.',
-    objects: '"{url}" grants nothing: access to resources is granted by "resources", not by URL.',
+    empty: 'An empty string {matches} nothing: no request has an empty path.',
+    slash: '"{url}" {matches} nothing: paths must start with "/".',
+    host: '"{url}" {matches} nothing: use only the path, without the host.',
+    query: '"{url}" {matches} nothing: paths are compared without the query string.',
+    star: '"{url}" {matches} nothing: "*" is a wildcard only at the end.',
+    objects: '"{url}" {matches} nothing: access to resources is granted by "resources", not by URL.',
     below: '"{url}" grants everything below {parent}, but not {parent} itself.',
   },
   check(target, { report }) {

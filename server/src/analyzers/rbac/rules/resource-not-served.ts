@@ -36,9 +36,9 @@ export default defineRule<RbacContext>()({
     good: roleExample([roleRuleExample('[policy]', '[poddisruptionbudgets]', '[get]')]),
   },
   messages: {
-    gone: '"{item}" grants nothing: it was removed{from} in Kubernetes {minor}.{instead}',
-    group: '"{item}" grants nothing: group "{group}" was removed in Kubernetes {minor}.',
-    comes: 'Before Kubernetes {minor} "{item}" grants nothing: it does not exist yet.',
+    gone: '"{item}" {matches} nothing: it was removed{from} in Kubernetes {minor}.{instead}',
+    group: '"{item}" {matches} nothing: group "{group}" was removed in Kubernetes {minor}.',
+    comes: 'Before Kubernetes {minor} "{item}" {matches} nothing: it does not exist yet.',
   },
   check({ object, context }, { report, memo }) {
     if (context.isVersionAssumed && object.document.template) return
@@ -59,7 +59,7 @@ export default defineRule<RbacContext>()({
 
 function removal(unserved: UnservedItem): FixPlan[] {
   const changes = removeRoleRuleItems(unserved, 'resources', [unserved.index])
-  return changes ? [{ title: `Remove "${unserved.item}" (grants nothing)`, preferred: true, changes }] : []
+  return changes ? [{ title: `Remove "${unserved.item}" (matches nothing)`, preferred: true, changes }] : []
 }
 
 /** An entry in `resources` that no longer exists, or does not exist yet. */

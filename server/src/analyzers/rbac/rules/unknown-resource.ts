@@ -27,7 +27,7 @@ import type { RbacContext } from '../rbac-context.ts'
 
 const movedGroup = defineCheck<RbacContext>()({
   messages: {
-    moved: '"{item}" grants nothing here: it was removed from group "{group}" in Kubernetes {minor}. Use {right}.',
+    moved: '"{item}" {matches} nothing here: it was removed from group "{group}" in Kubernetes {minor}. Use {right}.',
   },
   check({ context }, { report, version, memo }) {
     const byRule = new Map<RuleOfRole['rule'], Moved[]>()

@@ -16,12 +16,12 @@ import type { RbacContext } from '../rbac-context.ts'
 
 const resourceVerb = defineCheck<RbacContext>()({
   messages: {
-    case: '"{verb}" grants nothing: verbs are case-sensitive. Use {suggestion}.',
-    several: '"{verb}" is one string and grants nothing. List each verb as a separate item.',
-    wildcard: 'No request has the verb "{verb}", so it grants nothing. Use "*" for every verb.',
-    'other-word': 'No resource request has the verb "{verb}", so it grants nothing. Use {suggestion}.',
-    misspelt: 'No request has the verb "{verb}", so it grants nothing. Did you mean {suggestion}?',
-    unknown: 'No request has the verb "{verb}", so it grants nothing unless another program checks for it.',
+    case: '"{verb}" {matches} nothing: verbs are case-sensitive. Use {suggestion}.',
+    several: '"{verb}" is one string and {matches} nothing. List each verb as a separate item.',
+    wildcard: 'No request has the verb "{verb}", so it {matches} nothing. Use "*" for every verb.',
+    'other-word': 'No resource request has the verb "{verb}", so it {matches} nothing. Use {suggestion}.',
+    misspelt: 'No request has the verb "{verb}", so it {matches} nothing. Did you mean {suggestion}?',
+    unknown: 'No request has the verb "{verb}", so it {matches} nothing unless another program checks for it.',
   },
   check(target, { report }) {
     // Verbs of its own on custom resources show that the role is for a program that checks such verbs.
@@ -65,8 +65,9 @@ function severityOf(why: VerbMistake['why'], rule: PolicyRule) {
 const urlVerb = defineCheck<RbacContext>()({
   messages: {
     suggestion:
-      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing. Use {suggestion}.',
-    unclear: 'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing.',
+      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this {matches} nothing. Use {suggestion}.',
+    unclear:
+      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this {matches} nothing.',
   },
   check(target, { report }) {
     for (const { rule } of listUrlRules(target)) {

@@ -24,13 +24,17 @@ export function reachNotes(reach: Reach, missing: Missing): string[] {
   ]
 }
 
-/** Separates the notes about deployments, which a page folds. The advice to download stays visible, because it is a button. */
-export function splitPageNotes(reach: Reach, notes: readonly string[]): { notes: string[]; deploymentNotes: string[] } {
-  const { needsDownload: _, ...about } = reach
+/** Separates the notes about deployments, which a page folds. A page offers the download itself. */
+export function splitPageNotes(
+  reach: Reach,
+  notes: readonly string[],
+): { notes: string[]; deploymentNotes: string[]; needsDownload?: true } {
+  const { needsDownload, ...about } = reach
   const folded = formatDeploymentLines(about)
   const namesDeployments = reach.notShown !== undefined
   return {
-    notes: notes.filter(note => !folded.includes(note)),
+    notes: notes.filter(note => !formatDeploymentLines(reach).includes(note)),
+    ...(needsDownload && { needsDownload }),
     deploymentNotes: namesDeployments ? formatDeploymentLines({ ...about, deployments: [] }) : folded,
   }
 }

@@ -1,4 +1,5 @@
 import { groupBy } from '../../../../base/group-by.ts'
+import { uncapitalize } from '../../../../base/wording.ts'
 import { joinSubresource } from '../../../../kubernetes/resources.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
@@ -84,9 +85,7 @@ function operationsInWords(missing: readonly RecordedOperation[], typical: reado
   const isEveryone = ['person', 'workload'].every(sender => typical.some(({ request }) => request.sender === sender))
   if (isEveryone && isEverything()) return 'requests of authenticated users'
   const [title = ''] = titles
-  return titles.length === 1
-    ? `requests to ${title.charAt(0).toLowerCase()}${title.slice(1)}`
-    : `${titles.length} security-relevant operations`
+  return titles.length === 1 ? `requests to ${uncapitalize(title)}` : `${titles.length} security-relevant operations`
 }
 
 /** Without these conditions, the new rule would also lower the level of requests that later rules log. */

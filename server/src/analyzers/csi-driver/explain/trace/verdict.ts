@@ -59,8 +59,8 @@ function misplacedTokens({ taken, facts: { versions } }: ShownMount, { handover:
 
 function tokensInWords({ handover: { tokens, noTokens } }: Mounted): string {
   if (!tokens) return noTokens === 'block' ? 'no tokens for a raw block volume' : 'no tokens'
-  const audiences = [...tokens.tokens.keys()].map(audience => audience || 'the API server')
-  return `tokens for ${formatShortList(audiences, audience => (audience === 'the API server' ? audience : inWords(audience)))} in ${tokens.way}`
+  const audiences = [...tokens.tokens.keys()]
+  return `tokens for ${formatShortList(audiences, audience => (audience === '' ? 'the API server' : inWords(audience)))} in ${tokens.way}`
 }
 
 const hasPodInfo = ({ handover }: Mounted): boolean => handover.volumeContext.some(({ from }) => from === 'pod-info')

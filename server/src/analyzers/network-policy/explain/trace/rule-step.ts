@@ -28,7 +28,7 @@ export function buildNetworkRuleStep(
       at: atEntry(rule.path),
     }
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
-  const { reason, at } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
+  const { reason, at, brief } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
   const isNear = side.isDeciding && side.verdict !== 'allowed' && isNearMiss(evaluation, side)
   const miss = evaluation.peerMatches === false ? side.otherEnd.title : requestedPortInWords(asking.connection)
   return {
@@ -37,8 +37,9 @@ export function buildNetworkRuleStep(
     result: resultOf(evaluation, side),
     reason: isNear && matches === false ? `${reason} (near miss)` : reason,
     at,
-    ...(isNear && { near: true, brief: `not for ${miss}` }),
-    ...(side.isDeciding && matches === true && { brief: effectOf(evaluation, side) }),
+    ...(brief !== undefined && { brief }),
+    ...(isNear && { near: true }),
+    ...(isNear && matches !== true && { brief: `not for ${miss}` }),
     ...(matches === true && rule.action === 'Deny' && { denies: true }),
     ...(isNear && isClosest && { decides: true }),
     // The reason of a match has its peer and its port.
@@ -61,7 +62,7 @@ export const EFFECTS: Readonly<Record<Action, string>> = {
 const effectOf = ({ rule }: NetworkPolicyRuleResult, { verdict, ruling }: SideResult): string =>
   actionOfRule(rule) === 'Accept' && verdict === 'denied' && ruling ? 'would allow it' : EFFECTS[actionOfRule(rule)]
 
-type StepDetails = Pick<StepDraft, 'reason' | 'at'>
+type StepDetails = Pick<StepDraft, 'reason' | 'brief' | 'at'>
 
 function matchOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDetails {
   const { rule, peers, ports, matches } = evaluation
@@ -70,7 +71,8 @@ function matchOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: 
   const who = peer ? formatMatchingPeer(peer, side) : anyone(side)
   const what = port ? portCauseInWords(port, asking.connection, asking.to) : 'every port'
   const condition = hasConditions(matches) ? ` if ${conditionsInWords(matches)}` : ''
-  return { reason: `${effectOf(evaluation, side)}${condition} (${who}; ${what})`, at: atEntry(rule.path) }
+  const brief = `${effectOf(evaluation, side)}${condition}`
+  return { reason: `${brief} (${who}; ${what})`, brief, at: atEntry(rule.path) }
 }
 
 /** "peer 1 selects shop/web". The rule states the conditions of a selector, so they are not repeated here. */

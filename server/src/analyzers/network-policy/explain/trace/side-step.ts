@@ -146,17 +146,17 @@ function otherSteps(
       (policies.every(({ rules }) => rules.length === 0) && isUnused()) ||
       findLabelTypo(policy.podSelector, [subject.labels])
     const isNear = unmet?.only && !elsewhere && api !== 'admin' && verdict === 'denied' && mayBeMeant()
+    const namespaceMismatch = elsewhere && `its namespace ${unmetByNamespaceInWords(elsewhere, subject)}`
+    const mismatch = unmet
+      ? `${subject.title} has ${unmetRequirementInWords(unmet)}`
+      : (namespaceMismatch ?? 'does not select it')
     return {
       role: 'policy',
       label: title,
       result: policy.podSelector.incomplete ? 'depends' : 'no-match',
-      reason: unmet
-        ? `${subject.title} has ${unmetRequirementInWords(unmet)}${isNear ? ' (near miss)' : ''}`
-        : elsewhere
-          ? `its namespace ${unmetByNamespaceInWords(elsewhere, subject)}`
-          : 'does not select it',
+      reason: isNear ? `${mismatch} (near miss)` : mismatch,
       at: unmet ? atValue(unmet.at) : atEntry(policy.podSelector.path),
-      ...(isNear && { near: true }),
+      ...(isNear && { near: true, brief: mismatch }),
       object,
     }
   })

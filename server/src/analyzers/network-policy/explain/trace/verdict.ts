@@ -70,9 +70,13 @@ export function describeConnectionVerdict(
       : [allowedInWords(deciding)]
   const open = first.verdict === 'depends' && !isUnread ? deciding.flatMap(({ conditions }) => conditions) : []
   const conditions = [...caseConditions, ...(open.length > 0 ? [conditionsInWords(open)] : [])]
+  // The text about a pod and its node already states that assumption.
+  const exemptSide = likely === 'denied' ? undefined : findExemptSide(deciding)
+  const isAboutNode = (isUnread ? first : exemptSide)?.why === 'node-local'
   const assumed = sides.flatMap(side =>
     assumptionsOfSide(side, cluster)
       .filter(assumption => assumption !== 'ipBlock-pod-ip' || !opposites.ipBlocks)
+      .filter(assumption => assumption !== 'node-local' || side.why !== 'node-local' || !isAboutNode)
       .map(assumption => assumptionInWords(assumption, side)),
   )
   const reason = {
@@ -83,7 +87,7 @@ export function describeConnectionVerdict(
       ...new Set(sides.flatMap(rejectionsOf)),
       ...(ports?.notes ?? []),
       ...[opposites.ipBlocks, opposites.namespaceLabels, opposites.untried].filter(line => line !== undefined),
-      ...new Set(assumed.filter(assumption => !text.includes(assumption)).map(capitalize)),
+      ...new Set(assumed.map(capitalize)),
     ],
     conditions,
     ...(conditions.length > 0 && !isUnread && { likely: ports ? `${likely} on ${ports.words}` : likely }),
@@ -119,12 +123,21 @@ const unreadInWords = (side: SideResult): string =>
 
 const isOpenByDefault = ({ why }: SideResult): boolean => why === 'unselected' || why === 'unmatched'
 
+const isPassing = ({ ruling }: SideResult): boolean => ruling?.evaluation.rule.action === 'Pass'
+
+/** If no rule allows the connection, finds the side that is exempt from policies, such as a pod that connects to itself. */
+function findExemptSide(sides: readonly SideResult[]): SideResult | undefined {
+  if (sides.some(side => isPassing(side) || side.why === 'policies')) return undefined
+  return sides.find(side => !isOpenByDefault(side) && side.why !== 'address')
+}
+
 function allowedInWords(sides: readonly SideResult[]): string {
-  const passing = sides.find(({ ruling }) => ruling?.evaluation.rule.action === 'Pass')
+  const passing = sides.find(isPassing)
   if (passing?.ruling) return `${capitalize(passing.side)} ${rulingInWords(passing.ruling)}`
   const rules = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${allowingRuleInWords(side)}` : []))
   if (rules.length > 0) return capitalize(`${rules.join(' and ')} allow${rules.length > 1 ? '' : 's'} it`)
-  const [sideText] = sides.flatMap(side => (isOpenByDefault(side) ? [] : (sideInWords(side) ?? [])))
+  const exemptSide = findExemptSide(sides)
+  const sideText = exemptSide && sideInWords(exemptSide)
   const open = sides.filter(isOpenByDefault).map(({ side, subject }) => `${subject.title} for ${side}`)
   const lead = sides.some(({ why }) => why === 'unmatched') ? 'No rule denies it, and no' : 'No'
   return (

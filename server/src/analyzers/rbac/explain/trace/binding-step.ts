@@ -6,7 +6,7 @@ import { quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import { absentRulesInWords } from '../../evaluate/granted.ts'
 import type { BindingResult } from '../../evaluate/results.ts'
-import { type GrantedRole, UNNAMED_ROLE } from '../../rbac-index.ts'
+import type { GrantedRole } from '../../rbac-index.ts'
 import { roleRuleInWords, subjectInWords } from '../../words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 
@@ -62,9 +62,9 @@ export function bindingResultInWords(evaluation: BindingResult, request: Request
 }
 
 /** What is unknown about a role. */
-export function unknownRoleInWords({ title, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
+export function unknownRoleInWords({ isUnnamed, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
   if (isCut) return 'which aggregates too many roles and rules to evaluate'
-  if (title === UNNAMED_ROLE) return 'which is not named in these files'
+  if (isUnnamed) return 'which is not named in these files'
   if (role) return 'which is partly filled in by a template or could not be read'
   if (isDefault) return 'a default role, to which operators can add rules for their resources'
   if (isUnread) return 'which is not readable in this context'

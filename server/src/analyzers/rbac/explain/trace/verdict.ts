@@ -6,7 +6,6 @@ import type { Reason } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import { type BindingResult, type RbacDecision, ruleIndexOfResult } from '../../evaluate/results.ts'
-import { UNNAMED_ROLE } from '../../rbac-index.ts'
 import type { PreviewAnnotation } from '../../sdewan/explain/results.ts'
 import { subjectInWords } from '../../words.ts'
 import { bindingNamespaceInWords, bindingResultInWords, unknownRoleInWords } from './binding-step.ts'
@@ -89,7 +88,7 @@ function nearInWords({ binding, given, nearest }: BindingResult): string {
 }
 
 function notGranted(bindings: readonly BindingResult[]): string {
-  const unnamed = bindings.find(({ given }) => given.title === UNNAMED_ROLE)
+  const unnamed = bindings.find(({ given }) => given.isUnnamed)
   if (unnamed) return `No role that ${unnamed.binding.title} can grant allows it`
   const titles = [...new Set(bindings.map(({ given }) => given.title))]
   return titles.length > 1

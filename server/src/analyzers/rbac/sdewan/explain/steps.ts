@@ -106,7 +106,7 @@ function evaluatedBindingStep(evaluated: EvaluatedBinding): StepDraft {
     reason: REASONS[result](evaluated) + (isNear ? ' (near miss)' : ''),
     object: binding.object,
     at: atKey([...binding.model.path, 'roleRef']),
-    ...(isNear && { near: true as const }),
+    ...(isNear && { near: true as const, brief: REASONS[result](evaluated) }),
     ...(evaluated.role && evaluated.annotation && { steps: [roleStep(evaluated)] }),
   }
 }
@@ -145,7 +145,7 @@ export function buildBucketEntryStep(
     label: quoteIfNeeded(entry.key),
     result: isAllowed ? 'match' : 'no-match',
     reason: near ? `${reason} (near miss)` : reason,
-    ...(near && { near: true as const }),
+    ...(near && { near: true as const, brief: reason }),
     at: at(entry.node.key),
     ...(fits && {
       steps: entry.values.map(
