@@ -37,7 +37,7 @@ export function buildNetworkRuleStep(
     result: resultOf(evaluation, side),
     reason: isNear && matches === false ? `${reason} (near miss)` : reason,
     at,
-    ...(brief !== undefined && { brief }),
+    ...(side.isDeciding && brief !== undefined && { brief }),
     ...(isNear && { near: true }),
     ...(isNear && matches !== true && { brief: `not for ${miss}` }),
     ...(matches === true && rule.action === 'Deny' && { denies: true }),
