@@ -1,6 +1,16 @@
 /** Lays out the files of a case of test/cases/commands, and finds what a command has changed in them. */
 import { execFileSync } from 'node:child_process'
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync } from 'node:fs'
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative, sep } from 'node:path'
 import { onTestFinished } from 'vitest'
@@ -54,6 +64,15 @@ function* walkFiles(folder: string): Generator<[path: string, text: string]> {
     if (entry.isSymbolicLink()) yield [path, readlinkSync(path)]
     else if (entry.isFile()) yield [path, readFileSync(path, 'utf8')]
     else if (entry.name !== '.git') yield* walkFiles(path)
+  }
+}
+
+/** Undoes the edits of a command, so that another command finds the same files at the same paths. */
+export function restoreTexts({ repository }: CaseFolder, before: Texts, after: Texts): void {
+  for (const path of findEdits(before, after).keys()) {
+    const text = before.get(path)
+    if (text === undefined) rmSync(join(repository, path))
+    else writeFileSync(join(repository, path), text)
   }
 }
 

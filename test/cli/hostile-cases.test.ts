@@ -9,7 +9,8 @@ const TIME_LIMIT_SECONDS = 60
 const HEAP_MEGABYTES = 512
 const STACK_FRAME = /^\s+at .*:\d+:\d+\)?$/m
 
-for (const id of listCases().filter(name => name.startsWith('safety/'))) test(id, () => runCase(id, runWithLimits))
+for (const id of listCases().filter(name => name.startsWith('safety/')))
+  test(id, () => runCase(id, ({ repository }, args) => runWithLimits(repository, args)))
 
 async function runWithLimits(cwd: string, args: string[]): Promise<CommandResult> {
   const { stdout, stderr, status, signal, error } = spawnSync(process.execPath, [CLI, ...args], {

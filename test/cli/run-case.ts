@@ -43,7 +43,7 @@ export interface CommandResult {
   status: number
 }
 
-type RunCommand = (cwd: string, args: string[]) => Promise<CommandResult>
+type RunCommand = (folder: CaseFolder, args: string[]) => Promise<CommandResult>
 
 const CASES = `${root}/test/cases/commands`
 
@@ -69,7 +69,7 @@ export async function runCase(id: string, runCommand: RunCommand): Promise<void>
 
 async function runStep({ args, expect }: Step, folder: CaseFolder, runCommand: RunCommand): Promise<void> {
   const textsBefore = readTexts(folder)
-  const { stdout, stderr, status } = await runCommand(folder.repository, args)
+  const { stdout, stderr, status } = await runCommand(folder, args)
   const output = `${stdout}\n${stderr}`
   const faults = [
     ...checkStatus(status, [expect.status].flat()),

@@ -9,8 +9,8 @@ import { build } from 'esbuild'
 import type { Plugin } from 'vitest/config'
 import { root } from '../../scripts/paths.ts'
 
-const SOURCES = join(root, 'server/src')
-const COMPILED = join(root, '.cache/engine')
+export const SOURCES = join(root, 'server/src')
+export const COMPILED = join(root, '.cache/engine')
 
 /** For Vitest's `server.deps.external`. */
 export const COMPILED_FILE = /[\\/]\.cache[\\/]engine[\\/]/

@@ -123,6 +123,9 @@ const WORDING_EXEMPTIONS: Record<string, readonly string[]> = {
     'server/src/analyzers/rbac/sdewan/json-edits.ts',
     'server/src/features/editor/completion/at-cursor.ts',
   ],
+  'compares a whole entry of dependsOn with the constant that it was made from': [
+    'server/src/features/query/permissions.ts',
+  ],
   'VS Code identifies the tab of a preview only by its label': ['client/src/allow/preview.ts'],
 }
 
@@ -172,12 +175,7 @@ test('each file that may use string operations on wording still does', () => {
 
 /** The files that build a regular expression from a variable, by what the variable holds. */
 const BUILT_PATTERNS: Record<string, readonly string[]> = {
-  'names that the code itself lists': [
-    'analyzers/find-analyzer.ts',
-    'helm/format.ts',
-    'request/forbidden.ts',
-    'workspace/gitops/read-applications.ts',
-  ],
+  'names that the code itself lists': ['analyzers/find-analyzer.ts', 'helm/format.ts', 'request/forbidden.ts'],
   'the indentation of a line': ['features/allow/template.ts', 'yaml/schemas.ts'],
 }
 

@@ -40,6 +40,10 @@ export interface DiffLocation {
   range: Range
   /** "Role shop/reader" */
   object: string
+  /** The parts of `object`. `namespace` is "" if the files name none. */
+  kind: string
+  namespace: string
+  name: string
   /** The object no longer exists, so the range is in the baseline's version of the file. */
   isRemoved?: true
 }

@@ -117,3 +117,6 @@ export function listFirstTexts(texts: readonly string[], limit: ListLimit, inWor
 /** `listFirstTexts` for the names in a sentence. */
 export const listFirstNames = (names: readonly string[], inWords?: (name: string) => string): string =>
   listFirstTexts(names, NAMES_LIMIT, inWords)
+
+/** Shows template variables and placeholders in a text as an ellipsis: "app-{{name}}" becomes "app-…". */
+export const elideVariables = (text: string): string => text.replace(/\{\{.*?\}\}|\ue000/g, '…')

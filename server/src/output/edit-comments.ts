@@ -11,11 +11,7 @@ export const formatCommentSection = (title: string, lines: readonly string[]): s
   lines.length === 0 ? '' : [title, ...lines.map(line => `  ${line}`)].map(formatCommentLine).join('')
 
 /** One sentence per line, so that the danger is not beyond the edge of the window. */
-export const formatEditTitleComment = ({ title }: AllowEdit): string =>
-  title
-    .split(/\. (?=[A-Z])/)
-    .map(formatCommentLine)
-    .join('')
+export const formatEditTitleComment = ({ sentences }: AllowEdit): string => sentences.map(formatCommentLine).join('')
 
 export const formatSideEffectsComment = (edit: AllowEdit): string =>
   formatCommentSection('It also changes:', sideEffectsOf(edit))

@@ -50,7 +50,7 @@ it('permissions', () => {
     (roles, bindings, asked, sample) => {
       const text = documents(roles, bindings)
       const was = allowedIn(text)
-      if (was(asked) !== false) return
+      fc.pre(was(asked) === false)
       const { user: sender, ...target } = asked
       // These differ from the request in one part.
       const near = sample.flatMap(one =>
@@ -97,7 +97,7 @@ it('connections', () => {
     })
     const sample: typeof all = all.length > 0 ? fc.sample(fc.constantFrom(...all), { seed, numRuns: 15 }) : []
     const asked = sample.find(one => was(requestOf(one)) === false)
-    if (!asked) return
+    fc.pre(asked !== undefined)
     const keys = ['from', 'to', 'protocol', 'port'] as const
     const near = all.filter(one => keys.filter(key => one[key] !== asked[key]).length === 1)
     const others: typeof all = [...near, ...sample.filter(one => one !== asked)]

@@ -84,10 +84,11 @@ describe('a part that check warns about', () => {
   })
 
   describe('in a chart', () => {
-    const chart = (port: string) => ({
+    const PORTS_OF_VALUES = '{{- toYaml .Values.ports | nindent 8 }}'
+    const chart = (ports: string, otherObjects = '') => ({
       'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
-      'values.yaml': 'port: 80\n',
-      'templates/apps.yaml': APPS + service('shop/db', 'db').replace(/port: 80\b/, 'port: {{ .Values.port }}'),
+      'values.yaml': 'ports:\n  - port: 80\n',
+      'templates/apps.yaml': APPS + service('shop/db', 'db') + otherObjects,
       'templates/policy.yaml': `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: db, namespace: shop }
@@ -95,17 +96,23 @@ spec:
   podSelector: { matchLabels: { app: db } }
   ingress:
     - ports:
-        - port: ${port}
+        ${ports}
 `,
     })
+    const CORRECTED_VALUES = 'ports:\n  - port: 8080\n'
 
     it('is corrected in the template', () => {
-      assert.match(allow(chart('80'), REQUEST).texts[0] ?? '', /ports:\n +- port: 8080\n$/)
+      assert.match(allow(chart('- port: 80'), REQUEST).texts[0] ?? '', /ports:\n +- port: 8080\n$/)
     })
 
-    it('does not change a value that the Service prints too', () => {
-      const { texts } = allow(chart('{{ .Values.port }}'), REQUEST)
-      assert.ok(texts.length > 0 && !texts.includes('port: 8080\n'))
+    it('is corrected in the values', () => {
+      assert.equal(allow(chart(PORTS_OF_VALUES), REQUEST).texts[0], CORRECTED_VALUES)
+    })
+
+    it('does not change a value that a Service prints too', () => {
+      const spec = `spec:\n  selector: { app: counter }\n  ports:\n    ${PORTS_OF_VALUES}`
+      const { texts } = allow(chart(PORTS_OF_VALUES, manifest('v1', 'Service', 'shop/counter', spec)), REQUEST)
+      assert.ok(texts.length > 0 && !texts.includes(CORRECTED_VALUES))
     })
   })
 })

@@ -9,10 +9,13 @@ import { createTerminal } from '../../../server/src/cli/terminal.ts'
 interface RunOptions {
   stdin?: string
   progress?(text: string): void
+  /** Another build of the command line. */
+  run?: typeof runCli
 }
 
 /** Runs the command line in this process. It prints what the program prints into a pipe. */
-export async function runIn(cwd: string, args: string[], { stdin = '', progress = () => {} }: RunOptions = {}) {
+export async function runIn(cwd: string, args: string[], options: RunOptions = {}) {
+  const { stdin = '', progress = () => {}, run = runCli } = options
   const [stdout, stderr] = [createOutput(), createOutput()]
   const input = Readable.from([Buffer.from(stdin)], { objectMode: false })
   const terminal = createTerminal({
@@ -22,7 +25,7 @@ export async function runIn(cwd: string, args: string[], { stdin = '', progress 
     env: {},
     cwd: () => cwd,
   })
-  const status = await runCli(args, { ...terminal, progress })
+  const status = await run(args, { ...terminal, progress })
   return { stdout: stdout.text(), stderr: stderr.text(), status }
 }
 

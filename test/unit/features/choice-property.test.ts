@@ -1,83 +1,34 @@
-/** The three properties of the choice of deployments, on random repositories with all four sources. */
+/** The three properties of the choice of deployments, on random repositories with all sources. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { check, diff, explain, reach, type SourceText } from '../../../server/src/index.ts'
 import { runsOf } from '../../amount.ts'
+import {
+  ADMIT_HTTP,
+  ADMIT_TEAM,
+  ADMIT_WEB,
+  account,
+  anyLayout,
+  anySource,
+  anyTeam,
+  binding,
+  clusterBinding,
+  clusterRole,
+  DENY_ALL,
+  FURTHER_FILE,
+  identityOf,
+  namespaceOf,
+  objectsIn,
+  pod,
+  policy,
+  repositoryIn,
+  role,
+  SPECS,
+  subjectIn,
+  toFolder,
+} from './random-repositories.ts'
 
-const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
-const metadata = (name: string, namespace: string) => `metadata: {name: ${name}, namespace: ${namespace}}`
-
-const pod = (name: string, namespace: string, app: string) =>
-  `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: ${namespace}, labels: {app: ${app}}}\nspec: {containers: [{name: a, image: a}]}`
-
-const account = (name: string, namespace: string) =>
-  `apiVersion: v1\nkind: ServiceAccount\n${metadata(name, namespace)}`
-
-const policy = (name: string, namespace: string, spec: string) =>
-  `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\n${metadata(name, namespace)}\nspec: ${spec}`
-
-const role = (name: string, namespace: string, verb: string) =>
-  `${RBAC}\nkind: Role\n${metadata(name, namespace)}\nrules: [{apiGroups: [""], resources: [pods], verbs: [${verb}]}]`
-
-const binding = (name: string, namespace: string, roleName: string) =>
-  `${RBAC}\nkind: RoleBinding\n${metadata(name, namespace)}\nroleRef: {kind: Role, name: ${roleName}}\nsubjects: [{kind: ServiceAccount, name: web}]`
-
-const DENY_ALL = '{podSelector: {}}'
-const ADMIT_WEB =
-  '{podSelector: {matchLabels: {app: db}}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}'
-const SPECS = [DENY_ALL, ADMIT_WEB, '{podSelector: {matchLabels: {app: other}}}']
-
-/** Objects in one namespace, with so few names that folders often repeat each other. */
-function objectsIn(namespace: string) {
-  const name = fc.constantFrom('a', 'b')
-  const anyObject = fc.oneof(
-    fc
-      .tuple(fc.constantFrom('web', 'db', 'tool'), fc.constantFrom('web', 'db', 'other'))
-      .map(([name, app]) => pod(name, namespace, app)),
-    fc.constantFrom('web', 'tool').map(name => account(name, namespace)),
-    fc.tuple(name, fc.constantFrom(...SPECS)).map(([name, spec]) => policy(name, namespace, spec)),
-    fc.tuple(name, fc.constantFrom('get', 'list')).map(([name, verb]) => role(name, namespace, verb)),
-    fc.tuple(name, name).map(([name, roleName]) => binding(name, namespace, roleName)),
-  )
-  return fc.uniqueArray(anyObject, { minLength: 1, maxLength: 4, selector: identityOf })
-}
-
-const identityOf = (text: string) => /kind: (\w+)\nmetadata: \{name: (\w+)/.exec(text)?.slice(1).join()
-
-const SOURCES = {
-  files: (folder: string, text: string): SourceText[] => [{ uri: `${folder}/all.yaml`, text }],
-  kustomization: (folder: string, text: string): SourceText[] => [
-    { uri: `${folder}/all.yaml`, text },
-    { uri: `${folder}/kustomization.yaml`, text: 'resources: [all.yaml]' },
-  ],
-  chart: (folder: string, text: string): SourceText[] => [
-    { uri: `${folder}/Chart.yaml`, text: `apiVersion: v2\nname: chart-${folder}\nversion: 1.0.0` },
-    { uri: `${folder}/templates/all.yaml`, text },
-  ],
-  flux: (folder: string, text: string): SourceText[] => [
-    { uri: `${folder}/apps/all.yaml`, text },
-    {
-      uri: `${folder}/cluster/sync.yaml`,
-      text: `apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\n${metadata('apps', 'flux-system')}\nspec: {path: ${folder}/apps, sourceRef: {kind: GitRepository, name: flux-system}}`,
-    },
-  ],
-}
-
-type Source = keyof typeof SOURCES
-
-const anySource = fc.constantFrom<Source>('files', 'kustomization', 'chart', 'flux')
-
-const toFolder = (source: Source, folder: string, texts: readonly string[]) =>
-  SOURCES[source](folder, texts.join('\n---\n'))
-
-const repositoryIn = (namespace: string, maxLength: number) =>
-  fc
-    .array(fc.tuple(anySource, objectsIn(namespace)), { minLength: 1, maxLength })
-    .map(folders => folders.flatMap(([source, texts], i) => toFolder(source, `${namespace}${i}`, texts)))
-
-/** A single file would count as a selection. */
-const FURTHER_FILE = { uri: 'values.yaml', text: 'a: 1' }
 const CONNECTION = 'shop/web -> shop/db 80'
 const API_REQUEST = 'get pods -n shop --as system:serviceaccount:shop:web'
 
@@ -100,13 +51,19 @@ test('files that a question does not concern never change its verdict', () => {
 
 /** Objects that turn a verdict in any cluster: no random policy has rules for egress, and no binding takes a permission away. */
 const TURNING = [
-  { request: CONNECTION, from: true, texts: [policy('z', 'shop', '{podSelector: {}, policyTypes: [Egress]}')] },
-  { request: API_REQUEST, from: false, texts: [role('z', 'shop', 'get'), binding('z', 'shop', 'z')] },
+  {
+    request: CONNECTION,
+    from: true,
+    runs: 400,
+    texts: [policy('z', 'shop', '{podSelector: {}, policyTypes: [Egress]}')],
+  },
+  // Only 1 in 25 repositories leaves out these objects and denies the request, so each run is expensive.
+  { request: API_REQUEST, from: false, runs: 80, texts: [role('z', 'shop', 'get'), binding('z', 'shop', 'z')] },
 ]
 
 test.each(TURNING)(
   'if a folder would change the verdict of $request, the answer names it',
-  ({ request, from, texts }) => {
+  ({ request, from, runs, texts }) => {
     const subjects = fc.tuple(anySource, objectsIn('shop')).map(([source, objects]) => {
       const all = [pod('web', 'shop', 'web'), pod('db', 'shop', 'db'), account('web', 'shop'), ...objects]
       return toFolder(source, 'apps', [...new Map(all.map(text => [identityOf(text), text])).values()])
@@ -117,40 +74,28 @@ test.each(TURNING)(
     fc.assert(
       fc.property(subjects, repositoryIn('shop', 2), turning, (...parts) => {
         const files = parts.flat()
-        if (verdictOf(files, request) !== from) return
+        fc.pre(verdictOf(files, request) === from)
         assert.match(answerOf(files, request)?.notes.join('\n') ?? '', /With .*turning.* (?:too|instead): /)
       }),
-      { numRuns: runsOf(1000) },
+      { numRuns: runsOf(runs) },
     )
   },
 )
 
 test('more combinations than are tried are a gap', () => {
   const choices = Array.from({ length: 9 }, (_, i) =>
-    ['a', 'b'].flatMap(side => SOURCES.files(`${side}${i}`, policy(`p${i}`, 'shop', DENY_ALL))),
+    ['a', 'b'].flatMap(side => toFolder('files', `${side}${i}`, [policy(`p${i}`, 'shop', DENY_ALL)])),
   ).flat()
-  const [answer] = explain([...choices, ...SOURCES.files('pods', pod('db', 'shop', 'db'))], '10.0.0.1 -> shop/db 80')
+  const [answer] = explain(
+    [...choices, ...toFolder('files', 'pods', [pod('db', 'shop', 'db')])],
+    '10.0.0.1 -> shop/db 80',
+  )
   assert.match(answer?.verdict ?? '', /^Depends: .*too many to try/)
 })
 
-/** Puts each object into one of three folders, so that no two conflict. At most the first folder is an entry point. */
-const anyLayout = fc
-  .tuple(
-    anySource,
-    fc.array(fc.constantFrom<Source>('files', 'kustomization', 'chart'), { minLength: 2, maxLength: 2 }),
-    fc.infiniteStream(fc.nat(2)).map(stream => [...stream.take(8)]),
-  )
-  .map(
-    ([first, others, places]) =>
-      (texts: readonly string[]) =>
-        [first, ...others].flatMap((source, folder) => {
-          const inFolder = texts.filter((_, i) => places[i] === folder)
-          return inFolder.length > 0 ? toFolder(source, `part${folder}`, inFolder) : []
-        }),
-  )
-
 const CHANGES = [
   {
+    change: 'a Role',
     request: API_REQUEST,
     list: 'permissions',
     objects: (isAllowed: boolean) => [
@@ -160,6 +105,7 @@ const CHANGES = [
     ],
   },
   {
+    change: 'the labels of a pod',
     request: CONNECTION,
     list: 'connections',
     objects: (isAllowed: boolean) => [
@@ -168,26 +114,60 @@ const CHANGES = [
       policy('a', 'shop', ADMIT_WEB),
     ],
   },
+  {
+    change: 'a ClusterRole',
+    request: API_REQUEST,
+    list: 'permissions',
+    objects: (isAllowed: boolean) => [
+      account('web', 'shop'),
+      clusterBinding('a', 'a', subjectIn('shop')),
+      clusterRole('a', isAllowed ? 'get' : 'list'),
+    ],
+  },
+  {
+    change: 'the labels of a Namespace',
+    request: CONNECTION,
+    list: 'connections',
+    objects: (isAllowed: boolean) => [
+      namespaceOf('shop', isAllowed ? 'sales' : 'other'),
+      pod('web', 'shop', 'web'),
+      pod('db', 'shop', 'db'),
+      policy('a', 'shop', ADMIT_TEAM),
+    ],
+  },
+  {
+    change: 'a named port',
+    request: CONNECTION,
+    list: 'connections',
+    objects: (isAllowed: boolean) => [
+      pod('web', 'shop', 'web'),
+      pod('db', 'shop', 'db', isAllowed ? 80 : 8080),
+      policy('a', 'shop', ADMIT_HTTP),
+    ],
+  },
 ] as const
 
-test.each(CHANGES)('if a change turns the verdict of $request, diff lists it', ({ request, list, objects }) => {
-  fc.assert(
-    fc.property(anyLayout, layOut => {
-      const [before, after] = [layOut(objects(false)), layOut(objects(true))]
-      if (verdictOf(before, request) !== false || verdictOf(after, request) !== true) return
-      assert.notDeepEqual(diff([...before, FURTHER_FILE], [...after, FURTHER_FILE])[list], [], JSON.stringify(after))
-    }),
-    { numRuns: runsOf(600) },
-  )
-})
+test.each(CHANGES)(
+  'if a change of $change turns the verdict of $request, diff lists it',
+  ({ request, list, objects }) => {
+    fc.assert(
+      fc.property(anyLayout, layOut => {
+        const [before, after] = [layOut(objects(false)), layOut(objects(true))]
+        fc.pre(verdictOf(before, request) === false && verdictOf(after, request) === true)
+        assert.notDeepEqual(diff([...after, FURTHER_FILE], [...before, FURTHER_FILE])[list], [], JSON.stringify(after))
+      }),
+      { numRuns: runsOf(300) },
+    )
+  },
+)
 
 test('a cell of reach is the answer of explain, unless the list names what it does not show', () => {
   fc.assert(
-    fc.property(anyLayout, fc.subarray(SPECS), (layOut, specs) => {
+    fc.property(anyLayout, fc.subarray(SPECS), anyTeam, (layOut, specs, team) => {
       const policies = specs.map((spec, i) => policy(`p${i}`, 'shop', spec))
-      const files = layOut([pod('web', 'shop', 'web'), pod('db', 'shop', 'db'), ...policies])
+      const files = layOut([namespaceOf('shop', team), pod('web', 'shop', 'web'), pod('db', 'shop', 'db'), ...policies])
       const { ends, matrix, verdicts, notes } = reach([...files, FURTHER_FILE])
-      if (notes.some(note => note.includes('Not shown: '))) return
+      fc.pre(!notes.some(note => note.includes('Not shown: ')))
       const [from, to] = ['web', 'db'].map(name => ends.findIndex(end => 'name' in end && end.name === name))
       const cell = verdicts[matrix[from ?? -1]?.[to ?? -1] ?? -1]
       assert.equal(cell && cell.ports.length > 0, verdictOf(files, CONNECTION), JSON.stringify(files))

@@ -3,14 +3,16 @@
 import type { EntryDraft } from '../../analyzers/diff.ts'
 import type { DiffLocation } from '../../api/diff.ts'
 import { memoize } from '../../base/memoize.ts'
+import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { type Cause, formatKindAndName, VERSIONS, type Versions } from '../../objects/changes.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { findOriginObjects, findSourcePaths } from '../../workspace/answers/alternatives.ts'
 import type { ChosenCluster } from '../../workspace/choice/chosen-cluster.ts'
 import { collectAssumptions } from '../../workspace/deployment.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-
+import { displayText } from '../../yaml/placeholder.ts'
 import type { DiffSettings } from './settings.ts'
 
 /** Gives drafts their deployments and ranges. */
@@ -42,7 +44,16 @@ export function createLocator(deploymentOf: (object: KubernetesObject) => string
     const { object, at } = findWrittenPlace(cause.object, cause.at)
     const isRemoved = cause.version === 'before'
     const range = createRangeFinder(locate?.[cause.version](object) ?? object)(at)
-    return { uri: object.uri, range, object: formatKindAndName(cause.object), ...(isRemoved && { isRemoved }) }
+    const { namespace, name } = readObjectName(cause.object)
+    return {
+      uri: object.uri,
+      range,
+      object: formatKindAndName(cause.object),
+      kind: cause.object.kind ?? '',
+      namespace: namespace === FILES_NAMESPACE ? '' : displayText(namespace),
+      name: displayText(name),
+      ...(isRemoved && { isRemoved }),
+    }
   })
   const toEntry = <Entry>({ causes: [cause, ...others], owner, ...entry }: EntryDraft<Entry>) => ({
     ...entry,

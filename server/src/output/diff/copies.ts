@@ -26,10 +26,9 @@ export function joinCopiedBlocks(blocks: readonly DraftBlock[]): DraftBlock[] {
 }
 
 function copiesOf(blocks: readonly DraftBlock[]): Copy[] {
-  const objects = blocks.map(({ location }) => (location?.object.split(' ').at(-1) ?? '').split('/'))
-  const names = withoutCommonParts(objects.map(parts => parts.at(-1) ?? ''))
+  const names = withoutCommonParts(blocks.map(({ location }) => location?.name ?? ''))
   return blocks.map((block, i) => {
-    const values = { '<namespace>': objects[i]?.at(-2) ?? '', '<name>': names[i] ?? '' }
+    const values = { '<namespace>': block.location?.namespace ?? '', '<name>': names[i] ?? '' }
     const wordOf = (text: string) => ({ text, pattern: withPlaceholders(text, values) })
     return { block, words: block.lines.map(({ text }) => text.split(' ').map(wordOf)) }
   })

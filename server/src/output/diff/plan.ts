@@ -29,7 +29,7 @@ function entryBlocks(diff: Diff): DraftBlock[] {
 
 /** New subjects of one binding are one cause. Otherwise it is the line, because overlays can rename the object. */
 const causeOf = (location: DiffLocation | undefined) =>
-  location && (/^\w*RoleBinding /.test(location.object) ? location.object.split(/[ /]/).at(-1) : location.range)
+  location && (location.kind.endsWith('RoleBinding') ? location.name : location.range)
 
 /** One block for each changed line, and for each reason without a line. */
 function notComparedBlocks(items: readonly NotCompared[]): DraftBlock[] {

@@ -3,6 +3,7 @@
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
+import { elideVariables } from '../../base/wording.ts'
 import type { Gap, GapInput, GapScope } from '../../cluster/gap.ts'
 import { IN_DEPLOYMENT, placeNear, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
@@ -97,7 +98,7 @@ export function toGapApplication(
   application: Pick<Application, 'object' | 'title' | 'cluster'>,
   { reason, ...rest }: Gap,
 ) {
-  const gap = { ...rest, object: application.object, reason: reason.replace(/\{\{.*?\}\}|\ue000/g, '…') }
+  const gap = { ...rest, object: application.object, reason: elideVariables(reason) }
   const apply = function* (): Task<Applied> {
     yield
     return { resources: [], gaps: [], files: [] }

@@ -1,0 +1,98 @@
+/** Apart from the request, `alsoOpens` has everything that `diff` shows after the edit, however the objects are spread over folders. */
+import assert from 'node:assert/strict'
+import fc from 'fast-check'
+import { test } from 'vitest'
+import { type AllowEdit, type Diff, diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
+import { runsOf } from '../../amount.ts'
+import { edgesOf, singleConnections, singlePermissions } from '../diff/meaning.ts'
+import {
+  account,
+  anyLayout,
+  binding,
+  clusterBinding,
+  clusterRole,
+  FURTHER_FILE,
+  namespaceOf,
+  pod,
+  policy,
+  role,
+  SPECS,
+  subjectIn,
+} from '../features/random-repositories.ts'
+
+/** Without this, `allow` installs a chart in the namespace of the request, and `diff` in "default". */
+const OPTIONS = { namespace: 'shop' }
+
+const VISITORS = '{kind: Group, name: visitors}'
+
+const anyRoles = fc
+  .tuple(
+    fc.constantFrom(
+      binding('a', 'shop', 'a'),
+      binding('a', 'shop', 'a', 'ClusterRole'),
+      clusterBinding('a', 'a', subjectIn('shop')),
+    ),
+    fc.subarray([
+      binding('b', 'shop', 'a', 'Role', VISITORS),
+      binding('b', 'blog', 'a', 'ClusterRole'),
+      clusterBinding('b', 'a', VISITORS),
+    ]),
+  )
+  .map(([own, others]) => [account('web', 'shop'), role('a', 'shop', 'list'), clusterRole('a', 'list'), own, ...others])
+
+const anyPolicies = fc
+  .tuple(
+    fc.subarray(SPECS, { minLength: 1, maxLength: 2 }),
+    fc.subarray([pod('twin', 'shop', 'tool'), pod('replica', 'shop', 'db'), pod('web', 'shop', 'web')]),
+  )
+  .map(([specs, otherPods]) => [
+    namespaceOf('shop', 'other'),
+    pod('tool', 'shop', 'tool'),
+    pod('db', 'shop', 'db', 8080),
+    ...specs.map((spec, i) => policy(`p${i}`, 'shop', spec)),
+    ...otherPods,
+  ])
+
+/** `asked` is the request in the format of `findUnlisted`. */
+const REQUESTS = [
+  {
+    request: 'get pods -n shop --as shop/web',
+    asked: 'gained ServiceAccount shop/web in shop: get /pods ',
+    objects: anyRoles,
+  },
+  { request: 'get pods -A --as shop/web', asked: 'gained ServiceAccount shop/web in : get /pods ', objects: anyRoles },
+  { request: 'shop/tool -> shop/db 80', asked: '+ shop/tool shop/db TCP 80', objects: anyPolicies },
+]
+
+function applyEdit(files: readonly SourceText[], edit: AllowEdit): SourceText[] {
+  const printed = edit.objects === undefined ? [] : [{ uri: 'printed.yaml', text: edit.objects }]
+  return [...new Map([...files, ...edit.files, ...printed].map(file => [file.uri, file])).values()]
+}
+
+/** The single permissions and connections of `shown` that `listed` lacks. The two may group them differently. */
+function findUnlisted(shown: Diff, listed: Diff): string[] {
+  const edges = edgesOf([...shown.connections, ...listed.connections])
+  const listChanges = ({ permissions, connections }: Diff) => [
+    ...singlePermissions(permissions),
+    ...singleConnections(connections, edges),
+  ]
+  const listedChanges = new Set(listChanges(listed))
+  return listChanges(shown).filter(change => !listedChanges.has(change))
+}
+
+test.each(REQUESTS)('each edit for $request lists what diff shows', ({ request, asked, objects }) => {
+  const anyFiles = fc.tuple(anyLayout, objects).map(([layOut, texts]) => [...layOut(texts), FURTHER_FILE])
+  fc.assert(
+    fc.property(anyFiles, files => {
+      const { edits } = openWorkspace(files).allow(request, { ...OPTIONS, exact: true })
+      fc.pre(edits.length > 0)
+      for (const edit of edits) {
+        const unlisted = findUnlisted(diff(applyEdit(files, edit), files, OPTIONS), edit.alsoOpens).filter(
+          change => change !== asked,
+        )
+        assert.deepEqual(unlisted, [], `"${edit.title}" does not list: ${unlisted.join(', ')}`)
+      }
+    }),
+    { numRuns: runsOf(200) },
+  )
+})
