@@ -1,3 +1,4 @@
+import { hasEscapedLetter } from '../base/escaped-letter.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { prefilter } from '../base/prefilter.ts'
@@ -37,7 +38,10 @@ export const isLargeWithoutObjects = (text: string): boolean =>
   text.length > INPUT_LIMITS.smallFileBytes && !API_VERSION.test(text)
 
 /** false if no object in the text can be supported. It saves parsing in files with many documents. */
-export const mayContainSupportedObject = prefilter(hasWordsOfSupportedObject)
+export const mayContainSupportedObject = prefilter(
+  (...search: Parameters<typeof hasWordsOfSupportedObject>) =>
+    hasWordsOfSupportedObject(...search) || hasEscapedLetter(search[0]),
+)
 
 /** Whether a text has a group, kind or field of a supported object. For text that cannot be parsed, this is a heuristic. */
 export function hasWordsOfSupportedObject(

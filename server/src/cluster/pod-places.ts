@@ -1,3 +1,4 @@
+import { hasEscapedLetter } from '../base/escaped-letter.ts'
 import { prefilter } from '../base/prefilter.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { createReader } from '../objects/struct-reader.ts'
@@ -80,12 +81,15 @@ const WORDS = [
 
 /** false if no object in the text can be part of a cluster (cluster.ts): a quick search for words. */
 export const mayHaveClusterObjects = prefilter(
-  (text: string) => KIND.test(text) || WORDS.some(word => text.includes(word)) || mayHoldPodTemplate(text),
+  (text: string) =>
+    KIND.test(text) || WORDS.some(word => text.includes(word)) || mayHoldPodTemplate(text) || hasEscapedLetter(text),
 )
 
 const WORKLOAD = new RegExp(`kind['"]?[ \\t]*:[ \\t]*['"]?(?:${Object.keys(POD_PLACES).join('|')})(?:List)?\\b`)
 
-export const mayHaveWorkloads = prefilter((text: string) => WORKLOAD.test(text) || mayHoldPodTemplate(text))
+export const mayHaveWorkloads = prefilter(
+  (text: string) => WORKLOAD.test(text) || mayHoldPodTemplate(text) || hasEscapedLetter(text),
+)
 
 const mayHoldPodTemplate = (text: string): boolean =>
   /\b(?:template|podTemplate)['"]?[ \t]*:/.test(text) && /\b(?:containers|selector)['"]?[ \t]*:/.test(text)

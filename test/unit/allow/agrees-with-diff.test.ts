@@ -64,10 +64,9 @@ const REQUESTS = [
   { request: 'shop/tool -> shop/db 80', asked: '+ shop/tool shop/db TCP 80', objects: anyPolicies },
 ]
 
-function applyEdit(files: readonly SourceText[], edit: AllowEdit): SourceText[] {
-  const printed = edit.objects === undefined ? [] : [{ uri: 'printed.yaml', text: edit.objects }]
-  return [...new Map([...files, ...edit.files, ...printed].map(file => [file.uri, file])).values()]
-}
+const applyEdit = (files: readonly SourceText[], edit: AllowEdit): SourceText[] => [
+  ...new Map([...files, ...edit.files].map(file => [file.uri, file])).values(),
+]
 
 /** The single permissions and connections of `shown` that `listed` lacks. The two may group them differently. */
 function findUnlisted(shown: Diff, listed: Diff): string[] {
@@ -84,7 +83,10 @@ test.each(REQUESTS)('each edit for $request lists what diff shows', ({ request, 
   const anyFiles = fc.tuple(anyLayout, objects).map(([layOut, texts]) => [...layOut(texts), FURTHER_FILE])
   fc.assert(
     fc.property(anyFiles, files => {
-      const { edits } = openWorkspace(files).allow(request, { ...OPTIONS, exact: true })
+      // Objects that are only printed change no file, so there is no diff to compare them with.
+      const edits = [true, false]
+        .flatMap(exact => openWorkspace(files).allow(request, { ...OPTIONS, exact }).edits)
+        .filter(edit => edit.objects === undefined)
       fc.pre(edits.length > 0)
       for (const edit of edits) {
         const unlisted = findUnlisted(diff(applyEdit(files, edit), files, OPTIONS), edit.alsoOpens).filter(

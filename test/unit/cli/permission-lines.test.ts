@@ -37,5 +37,9 @@ test('a wide list of holders has the bindings below their subject, and a line fo
   const output = formatHoldersText(whoMay(files, request), request, view)
   assert.deepEqual(listLongLines(output), [])
   assert(output.includes(`\nServiceAccount shop/${NAME}\n  everywhere  ClusterRole ${NAME} rule 2`), output)
-  assert.match(output, /^In every cluster:\n {2}Group system:masters /m)
+  const forPods = { ...request, verb: 'list', resource: 'pods' }
+  assert.match(
+    formatHoldersText(whoMay(files, forPods), forPods, view),
+    /^In every cluster:\n {2}Group system:masters /m,
+  )
 })

@@ -8,7 +8,6 @@ import { isKustomization, type Kustomization, resolvePath } from '../kustomize/k
 import { listInputPaths, type Project } from '../project.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { isProgram, type Query } from './query.ts'
-import { without } from './rank.ts'
 import { type DeclaredSubject, findMatches, listDeclaredSubjects } from './subjects.ts'
 
 /**
@@ -42,7 +41,7 @@ function* findHiddenKustomizations(
   const keeping = enabled.filter(
     deployment => isEntryPoint(deployment) || listDeclaredSubjects(deployment).some(isInNamespace),
   )
-  const overlays = without(enabled, keeping).filter(({ source }) => source === 'kustomization')
+  const overlays = enabled.filter(deployment => deployment.source === 'kustomization' && !keeping.includes(deployment))
   const paths = new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))
   const candidates = [...paths]
     .filter(path => !keeping.some(({ files }) => files.has(path)))

@@ -1,12 +1,11 @@
 /** What a question names, and which deployments have it. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
-import { isSameAddress } from '../../analyzers/network-policy/evaluate/endpoint.ts'
 import type { Subject } from '../../analyzers/reads.ts'
 import { isNamedSubject } from '../../analyzers/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
-import { parseIp } from '../../kubernetes/ip.ts'
+import { formatIp, parseIp } from '../../kubernetes/ip.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type ChartDeployment, isChart } from '../charts/chart-deployment.ts'
 import { getClusterPart } from '../cluster.ts'
@@ -80,10 +79,11 @@ export function mayHaveSubject({ gaps }: Deployment, subject: Subject): boolean 
  */
 export function withAddressesResolved(query: Query, deployments: readonly Deployment[]): Query {
   const { request } = query
-  const addresses =
+  const parsed =
     request && 'from' in request
       ? [request.from, request.to].flatMap(end => ('ip' in end ? (parseIp(end.ip) ?? []) : []))
       : []
+  const addresses = parsed.map(formatIp)
   if (addresses.length === 0) return query
   const hasAddress = (object: KubernetesObject) => {
     const { services, workloads } = getClusterPart(object)
@@ -91,7 +91,7 @@ export function withAddressesResolved(query: Query, deployments: readonly Deploy
       ...services.flatMap(service => service.addresses),
       ...workloads.flatMap(({ podIPs }) => podIPs),
     ]
-    return addresses.some(address => ownAddresses.some(isSameAddress(address)))
+    return ownAddresses.some(address => addresses.includes(formatIp(address)))
   }
   const owners = deployments
     .flatMap(appliedObjects)

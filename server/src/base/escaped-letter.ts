@@ -1,0 +1,3 @@
+/** Whether YAML or JSON text writes a letter as an escape, as in "k\u0069nd". A search for words cannot rule such text out. */
+export const hasEscapedLetter = (text: string): boolean =>
+  /\\(?:x|u00|U000000)(?:[46][1-9a-fA-F]|[57][0-9aA])/.test(text)
