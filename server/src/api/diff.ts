@@ -33,6 +33,11 @@ export interface DiffEntry {
    * that may be dangerous, it is "do whatever the unknown role or value may allow".
    */
   danger?: string
+  /**
+   * The chart values that enable the change, if it affects no existing user of the chart: `["vault.enabled=true"]`. No file sets
+   * these values, and they are not a switch that both versions have for the changed line. `--fail-on danger` passes such an entry.
+   */
+  optInValues?: string[]
 }
 
 export interface DiffLocation {
@@ -169,4 +174,9 @@ export interface NotCompared {
   isError?: true
   /** `whichrule download` can get what is missing. */
   needsDownload?: true
+  /**
+   * It is listed, but `--fail-on danger` passes it: a line that no chart values were found for, a gap that only the baseline has,
+   * or a workload that switches to the account `default`.
+   */
+  passesDanger?: true
 }
