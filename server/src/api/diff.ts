@@ -34,8 +34,8 @@ export interface DiffEntry {
    */
   danger?: string
   /**
-   * The chart values that enable the change, if it affects no existing user of the chart: `["vault.enabled=true"]`. No file sets
-   * these values, and they are not a switch that both versions have for the changed line. `--fail-on danger` passes such an entry.
+   * The chart values that enable the change, if the diff has invented them: `["vault.enabled=true"]`. `--fail-on danger` passes such
+   * an entry. The field is missing if files set the values, or if both versions of the chart read them and they enable a danger.
    */
   optInValues?: string[]
 }

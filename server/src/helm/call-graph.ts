@@ -21,12 +21,16 @@ export interface CallGraph {
   statementsIn(file: ChartFile): readonly PlacedStatement[]
   /** Those of all templates, also of subcharts. */
   statements: readonly PlacedStatement[]
+  /** The statements that can include a "define" by its name. */
+  callersOf(definition: string): readonly PlacedStatement[]
   pathTo(target: PlacedStatement): PathToStatement
 }
 
 export interface PathToStatement {
   /** The templates that can run the statement. None if only a computed name or `tpl` can include its definition. */
   templates: ReadonlySet<ChartFile>
+  /** The statements in the bodies of these templates that run it: the statement itself, or includes of its definition. */
+  callSites: ReadonlySet<PlacedStatement>
   /** The branches that lead to it. */
   branches: ReadonlyMap<Statement, ReadonlySet<Branch>>
 }
@@ -46,6 +50,7 @@ export const buildCallGraph = memoizeByObject((chart: LoadedChart): CallGraph =>
   const callersOf = (definition: string) => (calls.get(definition) ?? []).map(({ caller }) => caller)
   return {
     statements,
+    callersOf,
     statementsIn: file => statementsByFile.get(file) ?? [],
     pathTo: memoize(target => findPath(target, callersOf)),
   }
@@ -74,18 +79,18 @@ function findPath(
   target: PlacedStatement,
   callersOf: (definition: string) => readonly PlacedStatement[],
 ): PathToStatement {
-  const templates = new Set<ChartFile>()
+  const callSites = new Set<PlacedStatement>()
   const branches = new Map<Statement, Set<Branch>>()
-  const steps = new Set([target])
-  for (const { parent, definition, file } of steps) {
-    if (parent) {
-      const { control, branch } = parent
-      branches.set(control.statement, (branches.get(control.statement) ?? new Set<Branch>()).add(branch))
-      steps.add(control)
-    } else if (definition === undefined) templates.add(file)
-    else for (const caller of callersOf(definition)) steps.add(caller)
+  const calls = new Set([target])
+  for (const call of calls) {
+    for (let { parent } = call; parent; parent = parent.control.parent) {
+      const { statement } = parent.control
+      branches.set(statement, (branches.get(statement) ?? new Set<Branch>()).add(parent.branch))
+    }
+    if (call.definition === undefined) callSites.add(call)
+    else for (const caller of callersOf(call.definition)) calls.add(caller)
   }
-  return { templates, branches }
+  return { templates: new Set(Array.from(callSites, ({ file }) => file)), callSites, branches }
 }
 
 /** With those in parentheses. */

@@ -18,6 +18,8 @@ export interface Changes {
   edited: ReadonlySet<Statement>
   /** Those that may read a changed value or file. */
   reading: ReadonlySet<Statement>
+  /** The statements that read .Release.IsInstall or IsUpgrade, and that the caller renders for both cases. */
+  renderedBothWays: ReadonlySet<Statement>
   /** Whether a statement is written in a template, and is not part of a text that `tpl` runs. */
   isWritten(statement: Statement): boolean
 }
@@ -41,7 +43,7 @@ const join = (a: Dependence = {}, b: Dependence = {}): Dependence => ({
 
 const READS_CLUSTER: Dependence = { readsCluster: true }
 
-const UNPREDICTABLE_FUNCTION =
+export const UNPREDICTABLE_FUNCTION =
   /^(?:lookup|getHostByName|now|ago|shuffle|uuidv4|htpasswd|bcrypt|encryptAES|rand.*|gen.*)$/
 
 /** They hand a map on, or only look up keys that are reported on their own. */
@@ -49,9 +51,11 @@ const PASSING_FUNCTION = /^(?:include|tpl|dict|list|set|unset|index|get|dig)$/
 
 const WRITING_FUNCTION = /^(?:set|unset|merge\w*|mustMerge\w*)$/
 
+export const UPGRADE_FIELDS = ['IsUpgrade', 'IsInstall']
+
 /** The fields of .Release and .Capabilities. They are recognized by their names, which copies of these objects keep. */
 const FIELDS_OF_CLUSTER = [
-  ['IsUpgrade', 'IsInstall', 'Revision'],
+  [...UPGRADE_FIELDS, 'Revision'],
   ['APIVersions', 'KubeVersion', 'HelmVersion'],
 ]
 
@@ -181,7 +185,8 @@ class ReadFollower implements Tracer {
   }
 
   onRead(dict: Dict, key: string): void {
-    if (listFieldsOfCluster(dict).includes(key)) this.add(READS_CLUSTER)
+    const isRenderedBothWays = UPGRADE_FIELDS.includes(key) && this.changes.renderedBothWays.has(this.current.statement)
+    if (listFieldsOfCluster(dict).includes(key) && !isRenderedBothWays) this.add(READS_CLUSTER)
     this.add(this.ofEntries.get(dict)?.get(key))
     this.add(this.ofEntries.get(dict)?.get(ANY_KEY))
   }

@@ -15,19 +15,33 @@ export interface CoverageGoal {
   target: PlacedStatement
   /** The values that decide it are wanted too: for a condition those of its other branch, and for an action its booleans. */
   needsBothBranches: boolean
-  /** Something other than values decides it too, so it counts as not reached. */
-  isBeyondValues?: boolean
   /** It has not changed itself, so nothing is missed if no values reach it. */
   isOptional?: boolean
 }
 
 export interface Coverage {
-  /** The arguments of --set for each further rendering, with the statements that it is for. */
-  renderings: { set: string[]; targets: PlacedStatement[]; isMadeUp: boolean }[]
-  /** Those for which no values were found, or not all were tried. */
+  renderings: CoveringValues[]
+  /** The statements for which no values were found, or not all were tried. */
   unreached: PlacedStatement[]
-  /** The places where the effect of a change depends on what a template reads from the cluster. */
-  decidedByCluster?: PlacedStatement[]
+}
+
+/** The values for one further rendering. */
+export interface CoveringValues {
+  /** The arguments of --set. */
+  set: string[]
+  /** The same, by path and value. */
+  assignments: readonly Assignment[]
+  /** The statements that the values are for. */
+  targets: PlacedStatement[]
+  isMadeUp: boolean
+  /** The values make a target run, or make its condition true. Otherwise they only disable the block of a target. */
+  enablesTarget: boolean
+}
+
+/** Values that change the result of a statement that already runs. */
+interface Flip {
+  assignments: readonly Assignment[]
+  disablesBlock: boolean
 }
 
 /** undefined if a template fails with these values. */
@@ -48,21 +62,24 @@ export function* coverStatements(
 ): Task<Coverage> {
   const graph = buildCallGraph(chart)
   const successes: Attempt[] = []
-  const renderings = new Map<string, Coverage['renderings'][number]>()
+  const renderings = new Map<string, CoveringValues>()
   const unreached: PlacedStatement[] = []
   const undecided: PlacedStatement[] = []
-  const addRendering = (assignments: readonly Assignment[], target: PlacedStatement) => {
+  const addRendering = (assignments: readonly Assignment[], target: PlacedStatement, enablesTarget: boolean) => {
     const set = assignments.map(formatAssignment)
     const rendering = renderings.get(set.join()) ?? {
       set,
+      assignments,
       targets: [],
       isMadeUp: assignments.some(({ isMadeUp }) => isMadeUp),
+      enablesTarget,
     }
     if (set.length > 0) renderings.set(set.join(), rendering)
     rendering.targets.push(target)
+    rendering.enablesTarget ||= enablesTarget
   }
 
-  for (const { target, needsBothBranches, isBeyondValues, isOptional } of goals) {
+  for (const { target, needsBothBranches, isOptional = false } of goals) {
     // The statements of one branch would all repeat the same search.
     const isHopeless = unreached.some(failed => failed.file === target.file && isSameBranch(failed, target))
     const hasRoom = renderings.size < INPUT_LIMITS.alternatives
@@ -70,17 +87,17 @@ export function* coverStatements(
     const trace = createTrace(chart, release, repository, search)
     const known = successes.find(attempt => attempt.trace.reached.has(target.statement))
     const success = known ?? (hasRoom && !isHopeless ? yield* reach(target.statement, path, trace) : undefined)
-    if (isBeyondValues) undecided.push(target)
     if (!success) {
       if (!isOptional) unreached.push(target)
       continue
     }
     if (!known) successes.push(success)
-    addRendering(success.assignments, target)
+    addRendering(success.assignments, target, true)
     if (!needsBothBranches) continue
     const flips = hasRoom ? yield* flipsOf(target.statement, success, path, trace) : undefined
     if (!flips && !isOptional) undecided.push(target)
-    for (const assignments of flips ?? []) addRendering(assignments, target)
+    for (const { assignments, disablesBlock } of flips ?? [])
+      addRendering(assignments, target, isOptional || !disablesBlock)
   }
   return { renderings: [...renderings.values()], unreached: [...unreached, ...undecided] }
 }
@@ -88,7 +105,7 @@ export function* coverStatements(
 const isSameBranch = (a: PlacedStatement, b: PlacedStatement): boolean =>
   a.definition === b.definition && a.parent?.control === b.parent?.control && a.parent?.branch === b.parent?.branch
 
-const formatAssignment = ({ path, text }: Assignment): string => `${path}=${text}`
+export const formatAssignment = ({ path, text }: Assignment): string => `${path}=${text}`
 
 /** All attempts for one statement share their steps. */
 function createTrace(chart: LoadedChart, release: Release, repository: RepositoryBudget, search: Budget): Trace {
@@ -145,14 +162,12 @@ const markMadeUp = (assignments: readonly Assignment[], { usedAsValues }: Branch
   )
 
 /** undefined if there are too many values to try. */
-function* flipsOf(
-  statement: Statement,
-  start: Attempt,
-  path: PathToStatement,
-  trace: Trace,
-): Task<(readonly Assignment[])[] | undefined> {
+function* flipsOf(statement: Statement, start: Attempt, path: PathToStatement, trace: Trace): Task<Flip[] | undefined> {
   if (isControlStatement(statement)) return yield* flip(statement, start, path, trace)
-  return extensionsOf(start.assignments, start.trace.switchesOf(statement))
+  return extensionsOf(start.assignments, start.trace.switchesOf(statement)).map(assignments => ({
+    assignments,
+    disablesBlock: false,
+  }))
 }
 
 /** `and` and `or` hide their later operands, so the values that change a branch are followed by those that change it back. */
@@ -164,9 +179,9 @@ function* flip(
   start: Attempt,
   { templates }: PathToStatement,
   trace: Trace,
-): Task<(readonly Assignment[])[] | undefined> {
+): Task<Flip[] | undefined> {
   const decisionIn = ({ decisions }: BranchTrace) => decisions.find(decision => decision.control === control)
-  const flips: (readonly Assignment[])[] = []
+  const flips: Flip[] = []
   const queue = [{ assignments: start.assignments, decision: decisionIn(start.trace), earlier: new Set<string>() }]
   let tries = 0
   for (const { assignments, decision, earlier } of queue) {
@@ -180,10 +195,13 @@ function* flip(
       if (++tries > INPUT_LIMITS.alternatives) return undefined
       const result = trace(extended, templates)
       const changed = result && decisionIn(result)
-      if (changed && changed.branch !== decision.branch) flips.push(extended)
+      if (changed && changed.branch !== decision.branch)
+        flips.push({ assignments: extended, disablesBlock: changed.branch === 'otherwise' && !hasElse(control) })
       queue.push({ assignments: extended, decision: changed, earlier: paths })
       yield
     }
   }
   return flips
 }
+
+const hasElse = (statement: Statement): boolean => isControlStatement(statement) && statement.otherwise.length > 0

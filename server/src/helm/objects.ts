@@ -27,7 +27,7 @@ const servedApis = memoize((minor: Minor): string[] => {
 
 /** `asked` gets each API that a template asks for. */
 export function createSharedObjects(
-  { name, namespace, kubernetesVersion, apis = [] }: Release,
+  { name, namespace, kubernetesVersion, apis = [], isUpgrade = false }: Release,
   asked: string[],
 ): Record<string, Value> {
   const [Major = '', Minor = '', patch = '0'] = kubernetesVersion.split('.')
@@ -38,8 +38,8 @@ export function createSharedObjects(
       Namespace: namespace,
       Service: 'Helm',
       Revision: 1n,
-      IsInstall: true,
-      IsUpgrade: false,
+      IsInstall: !isUpgrade,
+      IsUpgrade: isUpgrade,
     }),
     Capabilities: createStruct('*common.Capabilities', {
       KubeVersion: createStruct('common.KubeVersion', { Version: `v${Major}.${Minor}.${patch}`, Major, Minor }),

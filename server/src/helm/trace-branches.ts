@@ -121,18 +121,20 @@ function alternativesTo(reads: readonly Read[], constants: readonly string[]): A
 }
 
 /** Any text will do where a condition only asks whether there is one. */
-const ANY = 'x'
+export const PLACEHOLDER_VALUE = 'x'
 
 /** `words` are the texts that the condition compares with. */
 function assignmentsFor({ path, value }: Read, words: readonly string[]): Assignment[] {
   const to = (texts: readonly string[]) => texts.map(text => ({ path, text }))
   const madeUp = (text: string, at = path): Assignment => ({ path: at, text, isMadeUp: true })
   if (typeof value === 'boolean') return to([String(!value)])
-  if (typeof value === 'string') return [...to(words.filter(word => word !== value)), madeUp(value === '' ? ANY : '')]
-  if (value === null) return [{ path, text: 'true', isNew: true }, ...to(words), madeUp(`{${ANY}}`)]
-  if (isDict(value)) return [value.size === 0 ? madeUp(ANY, `${path}.${ANY}`) : madeUp('null')]
+  if (typeof value === 'string')
+    return [...to(words.filter(word => word !== value)), madeUp(value === '' ? PLACEHOLDER_VALUE : '')]
+  if (value === null) return [{ path, text: 'true', isNew: true }, ...to(words), madeUp(`{${PLACEHOLDER_VALUE}}`)]
+  if (isDict(value))
+    return [value.size === 0 ? madeUp(PLACEHOLDER_VALUE, `${path}.${PLACEHOLDER_VALUE}`) : madeUp('null')]
   if (!isList(value)) return [madeUp(isTruthy(value) ? '0' : '1')]
   const withWord = to(words.map(word => `{${word}}`))
   if (value.length > 0) return [...withWord, madeUp('null')]
-  return [...withWord, madeUp(`{${ANY}}`), madeUp(ANY, `${path}[0].name`)]
+  return [...withWord, madeUp(`{${PLACEHOLDER_VALUE}}`), madeUp(PLACEHOLDER_VALUE, `${path}[0].name`)]
 }

@@ -40,6 +40,8 @@ export interface Release {
   namespace: string
   /** "1.34" */
   kubernetesVersion: string
+  /** As for "helm template --is-upgrade". Default: an installation. */
+  isUpgrade?: boolean | undefined
   /** The APIs that the cluster has next to those of Kubernetes, as for "helm template --api-versions". */
   apis?: readonly string[]
   /** The lowest first. They come after values.yaml. */

@@ -4,12 +4,11 @@ import { groupBy } from '../base/group-by.ts'
 import type { Gap, GapInput } from '../cluster/gap.ts'
 import type { ValuesLayer } from '../helm/types.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import { deref } from '../yaml/fields.ts'
-import { keyName } from '../yaml/key.ts'
+import { deref, fieldsOf } from '../yaml/fields.ts'
 import { nodeAt } from '../yaml/locate.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
 import type { Path } from '../yaml/path.ts'
-import { isSameNode } from '../yaml/same-content.ts'
+import { hasSameValue } from '../yaml/same-content.ts'
 import type { Node } from '../yaml/tree.ts'
 
 /**
@@ -50,7 +49,7 @@ const isSameValues = (a: readonly (Node | string)[] = [], b: readonly (Node | st
   a.length === b.length && a.every((value, i) => isSameValue(value, b[i]))
 
 const isSameValue = (a: Node | string, b: Node | string | undefined): boolean =>
-  typeof a === 'object' && typeof b === 'object' ? isSameNode(a, b) : a === b
+  typeof a === 'object' && typeof b === 'object' ? hasSameValue(a, b) : a === b
 
 /**
  * Flattens the inputs of a gap into values by their path, for comparing them. Several inputs can have the same key, so
@@ -80,16 +79,18 @@ function leavesOfInput(input: GapInput): Leaf[] {
   return problems.length > 0 ? [{ path: input.name || 'values', value: input.yaml }] : listLeaves(input.name, root)
 }
 
-/** The scalars of a tree with their paths. An alias is a leaf, because aliases of aliases can multiply. */
+/** The scalars and lists of a tree with their paths. Aliases and merge keys are resolved; the parser has cut excessive aliases. */
 function listLeaves(name: string, root: Node | undefined): Leaf[] {
-  const nodes = root ? [{ path: name, value: root }] : []
-  for (const { path, value } of nodes) {
-    if (value.type !== 'mapping') continue
-    for (const entry of value.entries)
-      nodes.push({ path: [path, keyName(entry.key)].filter(Boolean).join('.'), value: entry.value })
+  const nodes = root ? [{ path: name, node: root }] : []
+  const leaves: Leaf[] = []
+  for (const { path, node } of nodes) {
+    const value = deref(node) ?? node
+    // An empty map can mean something, as in "podSelector: {}". No values at all are the same as an empty map of them.
+    const isEmptyMap = value.type === 'mapping' && value.entries.length === 0 && path !== ''
+    if (value.type !== 'mapping' || isEmptyMap) leaves.push({ path, value })
+    else
+      for (const field of fieldsOf(value).all)
+        nodes.push({ path: [path, field.key].filter(Boolean).join('.'), node: field.value })
   }
-  // An empty map can mean something, as in "podSelector: {}". No values at all are the same as an empty map of them.
-  const isLeaf = ({ path, value }: (typeof nodes)[number]) =>
-    value.type !== 'mapping' || (value.entries.length === 0 && path !== '')
-  return nodes.filter(isLeaf).map(({ path, value }) => ({ path, value: deref(value) ?? value }))
+  return leaves
 }

@@ -1,4 +1,5 @@
 import type { YamlDocument } from './document.ts'
+import { deref, fieldOf, fieldsOf } from './fields.ts'
 import type { Node } from './tree.ts'
 
 /** Whether two documents only differ in comments, formatting and places. Documents with syntax errors always differ. */
@@ -31,4 +32,28 @@ function contentOf(root: Node | undefined): unknown[] {
     }
   }
   return content
+}
+
+/** Whether two nodes mean the same once aliases and merge keys are resolved. The order of keys does not matter. */
+export function hasSameValue(a: Node, b: Node): boolean {
+  const pairs: [Node, Node | undefined][] = [[a, b]]
+  for (const pair of pairs) {
+    const [first, second] = pair.map(deref)
+    if (!first || !second || first.tag !== second.tag) return false
+    const children = pairChildren(first, second)
+    if (!children) return false
+    for (const child of children) pairs.push(child)
+  }
+  return true
+}
+
+/** The children that have to be equal too; undefined if the nodes themselves differ. */
+function pairChildren(a: Node, b: Node): [Node, Node | undefined][] | undefined {
+  if (a.type === 'scalar' && b.type === 'scalar')
+    return a.text === b.text && Object.is(a.value, b.value) ? [] : undefined
+  if (a.type === 'sequence' && b.type === 'sequence' && a.items.length === b.items.length)
+    return a.items.map(({ value }, i) => [value, b.items[i]?.value])
+  if (a.type === 'mapping' && b.type === 'mapping' && fieldsOf(a).all.length === fieldsOf(b).all.length)
+    return fieldsOf(a).all.map(({ key, value }) => [value, fieldOf(b, key)?.value])
+  return undefined
 }

@@ -122,15 +122,15 @@ describe('a change behind a value is shown with its value', () => {
 
 describe('what cannot be switched on is not compared', () => {
   test('a condition that no value decides', () => {
-    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when('.Release.IsUpgrade', SECRETS)) })), [
-      `? ${ROLE}:7, for which no values were found that switch it on`,
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when('gt .Release.Revision 1', SECRETS)) })), [
+      `? ${ROLE}:6, which depends on the cluster, the release or a random value`,
     ])
   })
 
   test('a choice by the namespace of the release', () => {
     const template = role(rule('"{{ ternary `secrets` `pods` (eq .Release.Namespace `prod`) }}"'))
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), [
-      `? ${ROLE}:6, for which no values were found that switch it on`,
+      `? ${ROLE}:6, which depends on the cluster, the release or a random value`,
     ])
   })
 
@@ -198,8 +198,8 @@ test('a label in a helper is not compared if no value switches it on', () => {
   })
   const pod = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n  labels: {{ include "labels" . | nindent 4 }}\n'
   const before = { ...CHART, ...helper(''), 'chart/templates/pod.yaml': pod }
-  assert.deepEqual(summaryOf(compare(before, helper(when('.Release.IsUpgrade', 'role: admin\n')))), [
-    '? chart/templates/_labels.tpl:4, for which no values were found that switch it on',
+  assert.deepEqual(summaryOf(compare(before, helper(when('eq .Release.Namespace "prod"', 'role: admin\n')))), [
+    '? chart/templates/_labels.tpl:4, which depends on the cluster, the release or a random value',
   ])
 })
 

@@ -34,6 +34,7 @@ export interface ChangedGap {
   isError?: boolean
   needsDownload?: boolean
   dependency?: string
+  passesDanger?: boolean
   /** The other version also has the HelmRelease, Application or kustomization that it comes from. */
   isOfKeptSource?: boolean
 }
@@ -103,6 +104,7 @@ function describeOneSidedGap(version: Version, same: SameGaps, comparison: Compa
     isOfKeptSource:
       !object || isKustomization(object.uri) || comparison.changes.counterpart(version, object) !== undefined,
     isError: isFailure && !lacksDependency && version === 'after',
+    passesDanger: version === 'before',
   }
 }
 

@@ -29,6 +29,7 @@ import { type ChangedGap, findChangedGaps, isOfHalfDownloadedChart, withBuildFai
 import { findChangedAddresses } from './changed-sources.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 import { type ChangedLine, findHiddenChanges } from './hidden-changes.ts'
+import { markOptInEffects, printsInventedLabel } from './invented-values.ts'
 import { findJoinedPairs } from './joined-pairs.ts'
 import { createLocator, createPlacer } from './locate.ts'
 import { joinDiffs, keepNewEntries } from './merge.ts'
@@ -76,15 +77,22 @@ export function* diffCluster(
     reason,
     cause: changes.causes([{ version: 'after', object, path: object.path }])[0],
   }))
+  const isHidden = ({ causes: [cause] }: Pick<EntryDraft<unknown>, 'causes'>) =>
+    isOfHalfDownloadedChart(cause, gaps, changes, snapshots[cause.version])
   const place = <Entry>(entries: readonly EntryDraft<Entry>[]) =>
     entries
-      .filter(({ causes }) => !isOfHalfDownloadedChart(causes[0], gaps, changes, snapshots[causes[0].version]))
+      .filter(draft => !isHidden(draft))
       .map(draft => withBuildFailures(toEntry(draft), draft.causes[0], gaps, changes))
+  // If only the new version of a chart is downloaded, the old version looks like a removed source, and stands for the hidden entries.
+  const hidesEntries = drafts.some(({ permissions = [], connections = [] }) =>
+    [...permissions, ...connections].some(isHidden),
+  )
+  const reportedGaps = hidesEntries ? gaps.map(gap => ({ ...gap, passesDanger: false })) : gaps
   return {
     permissions: place(drafts.flatMap(draft => draft.permissions ?? [])),
     connections: place(drafts.flatMap(draft => draft.connections ?? [])),
     drivers: place(drafts.flatMap(draft => draft.drivers ?? [])),
-    notCompared: [...ofAnalyzers, ...gaps, ...unevaluated].map(gap => toNotCompared(gap, locationOf)),
+    notCompared: [...ofAnalyzers, ...reportedGaps, ...unevaluated].map(gap => toNotCompared(gap, locationOf)),
     assumptions: assumptions(),
     rejectedCount: compared.flatMap(({ rejected }) => rejected).length,
     notes: compared
@@ -100,7 +108,7 @@ export function* diffCluster(
 }
 
 const toNotCompared = (
-  { deployment, reason, cause, isError, needsDownload, dependency }: ChangedGap,
+  { deployment, reason, cause, isError, needsDownload, dependency, passesDanger }: ChangedGap,
   locate: (cause: Cause) => DiffLocation,
 ): NotCompared => ({
   deployment,
@@ -109,6 +117,7 @@ const toNotCompared = (
   ...(dependency !== undefined && { dependency }),
   ...(isError && { isError: true }),
   ...(needsDownload && { needsDownload: true }),
+  ...(passesDanger && { passesDanger: true }),
 })
 
 /**
@@ -171,11 +180,16 @@ export function* addDisabledChanges(
   const diffs: Partial<Diff>[] = [plain]
   const { switched, notCompared } = yield* findHiddenChanges(snapshots, pair)
   const broken: ChangedLine[] = []
-  for (const switchedPair of switched) {
+  for (const { place, variant, condition, ...switchedPair } of switched) {
     const diff = yield* diffWithJoined(snapshots, { ...pair, ...switchedPair }, settings)
-    const { place } = switchedPair
-    if (place && isBrokenByValues(diff, plain)) broken.push(place)
-    else diffs.push(keepNewEntries(joinDiffs([diff]), joinDiffs(diffs), [switchedPair.condition]))
+    const isBroken = place !== undefined && isBrokenByValues(diff, plain)
+    const hasInventedLabel =
+      variant !== undefined && printsInventedLabel([...switchedPair.before, ...switchedPair.after], variant)
+    if (place && (isBroken || hasInventedLabel)) broken.push(place)
+    if (isBroken) continue
+    const usable = joinDiffs([{ ...diff, ...(hasInventedLabel && { connections: [] }) }])
+    const effects = joinDiffs([keepNewEntries(usable, joinDiffs(diffs), [condition])])
+    diffs.push(variant ? yield* markOptInEffects(effects, variant, snapshots.after) : effects)
   }
   const firstOfEachFile = distinctBy(broken, ({ path }) => path)
   return joinDiffs([...diffs, { notCompared: [...notCompared, ...firstOfEachFile.map(asNotCompared)] }])
@@ -210,6 +224,7 @@ function isBrokenByValues(switched: ClusterDiff, plain: ClusterDiff): boolean {
 const asNotCompared = ({ deployment, path, line }: ChangedLine): NotCompared => ({
   deployment,
   reason: `${path}:${line}, whose effect depends on values that are not known`,
+  passesDanger: true,
 })
 
 /**

@@ -15,9 +15,10 @@ import { describeUndeployedChanges } from './changed-gaps.ts'
 import { findChangedRemotes } from './changed-sources.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 import { addDisabledChanges, diffCluster, diffStandalone, diffWithJoined } from './compare.ts'
-import { joinDiffs, keepNewEntries } from './merge.ts'
+import { joinDiffs, keepNewEntries, withoutRepeatedOptIns } from './merge.ts'
 import { withoutOtherNamespaces } from './namespace-scope.ts'
 import { type DiffPlan, hasChanges, planDiff, withAskedPairs } from './plan.ts'
+import { describeOutdatedCopies } from './role-copies.ts'
 import type { DiffSettings } from './settings.ts'
 import { pairStandalonePolicies } from './standalone-pairs.ts'
 import { findUnusedKustomizationFields } from './unused-fields.ts'
@@ -53,6 +54,7 @@ export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSet
     ofClusters,
     ...(yield* mapTask(standalone, pair => diffStandalone(pair, settings))),
     { notCompared: [...ofFiles.filter(isSelected), ...findUnaccountedFiles(snapshots, plan.covered, settings)] },
+    { notes: describeOutdatedCopies(ofClusters.permissions, plan.covered.after, snapshots.after) },
     { notes: isSelection ? [] : yield* describeUndeployedChanges(snapshots) },
   ])
 }
@@ -94,8 +96,9 @@ function* comparePlan(snapshots: Versions<Snapshot>, { pairs, changed }: DiffPla
     const known = joinDiffs(
       yield* mapTask(compared, ({ pair, diff }) => addDisabledChanges(snapshots, pair, diff, settings)),
     )
-    if (settings.deployment !== undefined) return known
-    return joinDiffs([known, yield* diffWithValuesFiles(snapshots, changed, known, settings)])
+    const ofValuesFiles =
+      settings.deployment === undefined ? yield* diffWithValuesFiles(snapshots, changed, known, settings) : {}
+    return withoutRepeatedOptIns(joinDiffs([known, ofValuesFiles]))
   }
   return { enabled: compared.map(({ diff }) => diff), complete }
 }

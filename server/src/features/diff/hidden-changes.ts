@@ -8,7 +8,8 @@ import { listAnd } from '../../base/wording.ts'
 import { canBeDownloaded, remoteSourceOf } from '../../cluster/gap.ts'
 import { mapVersions, otherVersion, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { Coverage, PlacedStatement } from '../../workspace/charts/chart-deployment.ts'
+import type { ChangeCoverage, MissCause, ReleaseVariant } from '../../workspace/charts/change-coverage.ts'
+import type { PlacedStatement } from '../../workspace/charts/chart-deployment.ts'
 import { type ChartDeployment, isChart } from '../../workspace/charts/chart-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
@@ -18,6 +19,7 @@ import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { isReadByAnswers } from './account.ts'
 import { type ClusterPair, isFileUnchanged } from './cluster-pairs.ts'
+import type { ChartVariant } from './invented-values.ts'
 import { findPathInOtherVersion } from './moved-charts.ts'
 
 /** A cluster in both versions, with something switched on. */
@@ -26,6 +28,8 @@ export interface SwitchedPair extends ClusterPair {
   condition: string
   /** The first changed line of a chart that its values are for. */
   place?: ChangedLine | undefined
+  /** Missing if the pair is for optional parts of a kustomization. */
+  variant?: ChartVariant
 }
 
 export interface ChangedLine {
@@ -62,16 +66,13 @@ export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterP
  * Finds the values that run the changed lines of a chart. Removed lines are only in the old version, so both versions are
  * searched.
  */
-function* findChangesBehindValues(
-  snapshots: Versions<Snapshot>,
-  charts: { before: ChartDeployment | undefined; after: ChartDeployment },
-): Task<HiddenChanges> {
+function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVariant['charts']): Task<HiddenChanges> {
   const { nameOf } = snapshots.after
-  const coverages = yield* mapTask(['after', 'before'] as const, function* (version): Task<Coverage> {
+  const coverages = yield* mapTask(['after', 'before'] as const, function* (version): Task<ChangeCoverage> {
     const { fileAt } = snapshots[otherVersion(version)].project()
     const chart = charts[version]
     const counterpartOf = (path: string) => fileAt(findPathInOtherVersion(path, version, snapshots))?.text()
-    return chart ? yield* chart.coverChanges(counterpartOf) : { renderings: [], unreached: [] }
+    return chart ? yield* chart.coverChanges(counterpartOf) : { renderings: [], missed: [] }
   })
   const deployment = nameOf(charts.after.path)
   const toChangedLine = ({ file, statement }: PlacedStatement): ChangedLine => ({
@@ -79,41 +80,66 @@ function* findChangesBehindValues(
     path: nameOf(file.path),
     line: findFirstLine(file.text(), statement),
   })
-  const renderings = distinctBy(
-    coverages.flatMap(coverage => coverage.renderings),
-    ({ set }) => set.toSorted().join(),
-  )
-  const switched = yield* mapTask(renderings, function* ({ set, targets }) {
-    const before = charts.before ? [yield* charts.before.withValues(set)] : []
-    const after = [yield* charts.after.withValues(set)]
-    const condition = `whether ${listAnd(set)} ${set.length > 1 ? 'are' : 'is'} set`
-    const parts = findChangedOptionalParts(snapshots, { before, after })
-    return { before, after, parts, condition, place: targets[0] && toChangedLine(targets[0]) }
+  const switched = yield* mapTask(mergeVariants(coverages.flatMap(({ renderings }) => renderings)), function* (values) {
+    const pair = yield* renderVariant(snapshots, charts, values)
+    return { ...pair, place: values.targets[0] && toChangedLine(values.targets[0]) }
   })
-  const unreached = distinctBy(
-    coverages.flatMap(coverage => coverage.unreached),
-    ({ file }) => file.path,
+  const missed = listFirstMissOfEachFile(coverages).map(({ target, cause }): NotCompared => {
+    const { path, line } = toChangedLine(target)
+    return {
+      deployment,
+      reason: `${path}:${line}, ${MISS_REASONS[cause]}`,
+      ...(cause === 'values' && { passesDanger: true }),
+      // A template that includes a helper of a missing dependency fails with any values.
+      ...(cause !== 'cluster' && charts.after.gaps.some(canBeDownloaded) && { needsDownload: true }),
+    }
+  })
+  const dependencies = describeChangedDependencies(charts).map(
+    (changed): NotCompared => ({ deployment, ...changed, needsDownload: true }),
   )
-  const decidedByCluster = distinctBy(
-    coverages.flatMap(coverage => coverage.decidedByCluster ?? []),
-    ({ file }) => file.path,
-  ).filter(({ file }) => !unreached.some(placed => placed.file.path === file.path))
-  return {
-    switched,
-    notCompared: [
-      ...decidedByCluster.map(toChangedLine).map(({ path, line }) => ({
-        deployment,
-        reason: `${path}:${line}, which depends on the cluster or on a random value`,
-      })),
-      ...unreached.map(toChangedLine).map(({ path, line }) => ({
-        deployment,
-        reason: `${path}:${line}, for which no values were found that switch it on`,
-        // A template that includes a helper of a missing dependency fails with any values.
-        ...(charts.after.gaps.some(canBeDownloaded) && { needsDownload: true as const }),
-      })),
-      ...describeChangedDependencies(charts).map(changed => ({ deployment, ...changed, needsDownload: true as const })),
-    ],
-  }
+  return { switched, notCompared: [...missed, ...dependencies] }
+}
+
+const MISS_REASONS: Record<MissCause, string> = {
+  cluster: 'which depends on the cluster, the release or a random value',
+  failure: "which cannot be rendered with the chart's own values",
+  values: 'for which no values were found that switch it on',
+}
+
+/** One line is enough to point to a file. A cause that fails the check wins over a cause that passes it. */
+function listFirstMissOfEachFile(coverages: readonly ChangeCoverage[]): ChangeCoverage['missed'] {
+  const missed = coverages
+    .flatMap(coverage => coverage.missed)
+    .toSorted((a, b) => Number(a.cause === 'values') - Number(b.cause === 'values'))
+  return distinctBy(missed, ({ target }) => target.file.path)
+}
+
+/** Both versions of a chart often need the same values, which are then compared once. */
+function mergeVariants(variants: readonly ReleaseVariant[]): ReleaseVariant[] {
+  const keyOf = ({ set, isUpgrade }: ReleaseVariant) => [isUpgrade, ...set.toSorted()].join()
+  const enabling = new Set(variants.filter(({ enablesTarget }) => enablesTarget).map(keyOf))
+  return distinctBy(variants, keyOf).map(variant => ({ ...variant, enablesTarget: enabling.has(keyOf(variant)) }))
+}
+
+/** Renders both versions of a chart with further values, or as an upgrade. */
+function* renderVariant(
+  snapshots: Versions<Snapshot>,
+  installed: ChartVariant['charts'],
+  values: ReleaseVariant,
+): Task<SwitchedPair> {
+  const charts = values.isUpgrade
+    ? { before: installed.before && (yield* installed.before.asUpgrade()), after: yield* installed.after.asUpgrade() }
+    : installed
+  const before = charts.before ? [yield* charts.before.withValues(values.set)] : []
+  const after = [yield* charts.after.withValues(values.set)]
+  const parts = findChangedOptionalParts(snapshots, { before, after })
+  return { before, after, parts, condition: describeCondition(values), variant: { charts, values } }
+}
+
+/** "whether vault.enabled=true is set and the release is an upgrade" */
+function describeCondition({ set, isUpgrade }: ReleaseVariant): string {
+  const ofValues = set.length > 0 ? [`${listAnd(set)} ${set.length > 1 ? 'are' : 'is'} set`] : []
+  return `whether ${[...ofValues, ...(isUpgrade ? ['the release is an upgrade'] : [])].join(' and ')}`
 }
 
 /** Counted from 1. The span of a text starts with the line break before it, which is skipped. */

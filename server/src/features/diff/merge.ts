@@ -1,4 +1,5 @@
 import type { ConnectionChange, Diff, DiffEntry } from '../../api/diff.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 
 /** Combines the diffs of several clusters. Identical entries are listed once, and dangerous ones come first. */
 export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
@@ -7,7 +8,7 @@ export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
   return {
     permissions: dangerFirst(joined('permissions')),
     connections: dangerFirst(joined('connections')),
-    audit: joined('audit'),
+    audit: dangerFirst(joined('audit')),
     drivers: joined('drivers'),
     notCompared: joined('notCompared'),
     assumptions: joined('assumptions'),
@@ -27,15 +28,26 @@ const dangerFirst = <T extends DiffEntry>(entries: readonly T[]): T[] =>
 function serializeEffect(entry: DiffEntry | ConnectionChange): string {
   if ('workload' in entry && entry.workload)
     return JSON.stringify([entry.from.name, entry.workload.change, entry.danger])
-  const { deployment, location, relatedLocations, dependsOn, ...effect } = entry
+  const { deployment, location, relatedLocations, dependsOn, optInValues, ...effect } = entry
   return JSON.stringify(effect)
 }
 
-/** What a further comparison adds to a diff. Its entries depend on `conditions`. */
+const listEntries = (diff: Diff): DiffEntry[] => [...diff.permissions, ...diff.connections, ...diff.drivers]
+
+/**
+ * The entries that a further comparison adds to a diff. They depend on `conditions`. A known entry that passes the check never
+ * hides an entry that fails it; `withoutRepeatedOptIns` removes these duplicates at the end.
+ */
 export function keepNewEntries(diff: Diff, known: Diff, conditions: readonly string[]): Partial<Diff> {
-  const knownReasons = new Set(known.notCompared.map(({ reason }) => reason))
-  const notCompared = diff.notCompared.filter(({ reason }) => !knownReasons.has(reason))
-  const knownEffects = new Set([...known.permissions, ...known.connections, ...known.drivers].map(serializeEffect))
+  const notCompared = diff.notCompared.filter(
+    ({ reason, passesDanger }) =>
+      !known.notCompared.some(listed => listed.reason === reason && (passesDanger || !listed.passesDanger)),
+  )
+  const knownEffects = new Set(
+    listEntries(known)
+      .filter(({ optInValues }) => !optInValues)
+      .map(serializeEffect),
+  )
   const added = <Entry extends DiffEntry>(entries: readonly Entry[]) =>
     entries
       .filter(entry => !knownEffects.has(serializeEffect(entry)))
@@ -47,5 +59,26 @@ export function keepNewEntries(diff: Diff, known: Diff, conditions: readonly str
     connections: added(diff.connections),
     drivers: added(diff.drivers),
     notCompared,
+  }
+}
+
+/** Removes the entries of invented values whose effect an earlier entry, or an entry of real values, has too. */
+export function withoutRepeatedOptIns(diff: Diff): Diff {
+  const withoutRepeats = <Entry extends DiffEntry>(entries: readonly Entry[]) => {
+    const realFirst = entries.toSorted(
+      (a, b) => Number(a.optInValues !== undefined) - Number(b.optInValues !== undefined),
+    )
+    const kept = new Set(distinctBy(realFirst, entry => entry.deployment + serializeEffect(entry)))
+    return entries.filter(entry => !entry.optInValues || kept.has(entry))
+  }
+  const failingReasons = new Set(
+    diff.notCompared.filter(({ passesDanger }) => !passesDanger).map(({ reason }) => reason),
+  )
+  return {
+    ...diff,
+    permissions: withoutRepeats(diff.permissions),
+    connections: withoutRepeats(diff.connections),
+    drivers: withoutRepeats(diff.drivers),
+    notCompared: diff.notCompared.filter(({ reason, passesDanger }) => !passesDanger || !failingReasons.has(reason)),
   }
 }

@@ -15,6 +15,12 @@ import {
   type PlacedStatement,
 } from '../../helm/call-graph.ts'
 import type { Chart } from '../../helm/chart.ts'
+import {
+  isBehindClusterCondition,
+  onlyDecidesName,
+  readsReleaseNameOrNamespace,
+  readsUpgradeField,
+} from '../../helm/cluster-conditions.ts'
 import { findUndecidedStatements } from '../../helm/cluster-reads.ts'
 import type { Coverage, CoverageGoal } from '../../helm/cover.ts'
 import type { Statement } from '../../helm/template/parse.ts'
@@ -49,64 +55,102 @@ export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf
   return { graph, edited, reading }
 }
 
-/** The statements that a diff has to run: those that a change concerns, and that can print something which an answer reads. */
-export function listCoverageGoals({ graph, edited, reading }: ChangedStatements): CoverageGoal[] {
-  const targets = [...new Set([...edited, ...reading])].filter(target => canChangeAnswer(target, graph))
+/** The statements that a change concerns, and that can print something which an answer reads. */
+const listRelevantStatements = ({ graph, edited, reading }: ChangedStatements): PlacedStatement[] =>
+  [...new Set([...edited, ...reading])].filter(target => canChangeAnswer(target, graph))
 
-  const isInPolicy = (target: PlacedStatement) => listContents(target, graph).has('policy')
-  const canDecide = (target: PlacedStatement) =>
-    edited.has(target) && (isControlStatement(target.statement) ? guardsOldText(target, edited) : isInPolicy(target))
+const isInPolicy = (target: PlacedStatement, graph: CallGraph): boolean => listContents(target, graph).has('policy')
+
+/** Whether an edited statement has to be compared with each of its possible results. */
+function canDecide(target: PlacedStatement, { graph, edited }: ChangedStatements): boolean {
+  if (!edited.has(target)) return false
+  return isControlStatement(target.statement) ? guardsOldText(target, edited) : isInPolicy(target, graph)
+}
+
+/** The statements that a diff has to run. */
+export function listCoverageGoals(changed: ChangedStatements): CoverageGoal[] {
+  const { graph } = changed
+  const targets = listRelevantStatements(changed)
   // A new rule can be without effect in a Role, and dangerous in the ClusterRole that a value makes of it.
-  const templates = new Set(targets.filter(isInPolicy).flatMap(target => [...graph.pathTo(target).templates]))
+  const inPolicies = targets.filter(target => isInPolicy(target, graph))
+  const templates = new Set(inPolicies.flatMap(target => [...graph.pathTo(target).templates]))
   const choosingKind = [...templates].flatMap(template => statementsChoosingKind(template, graph))
   return [
-    ...targets.map(target => ({
-      target,
-      needsBothBranches: canDecide(target),
-      isBeyondValues: canDecide(target) && isInPolicy(target) && comparesReleaseName(target),
-    })),
+    ...targets.map(target => ({ target, needsBothBranches: canDecide(target, changed) })),
     ...choosingKind.map(target => ({ target, needsBothBranches: true, isOptional: true })),
   ]
 }
 
-const getStatementText = ({ file, statement }: PlacedStatement): string =>
-  file.text().slice(statement.start, statement.end)
-
-/** Whether code asks under which name the chart is installed. No value can set that, so only one of its cases is rendered. */
-function comparesReleaseName(target: PlacedStatement): boolean {
-  if (target.statement.type === 'text') return false
-  const code = getStatementText(target)
-  return /\.Release\.Name/.test(code) && /\b(?:eq|ne|has\w*|contains|get|index|regexMatch)\b/.test(code)
+/** The statements that ask whether the release is an upgrade, in the templates that a change concerns. */
+export function listUpgradeReads(changed: ChangedStatements): PlacedStatement[] {
+  const { graph } = changed
+  const templatesOf = (placed: PlacedStatement) => [...graph.pathTo(placed).templates]
+  const concerned = new Set(listRelevantStatements(changed).flatMap(templatesOf))
+  return graph.statements.filter(
+    placed => readsUpgradeField(placed.statement) && templatesOf(placed).some(template => concerned.has(template)),
+  )
 }
 
 /**
+ * The changed statements that decide access, but that no values can get compared, because they depend on the cluster or on
+ * the release. `unreached` are the statements for which no values were found.
+ */
+export function listStatementsBeyondValues(
+  changed: ChangedStatements,
+  unreached: readonly PlacedStatement[],
+): PlacedStatement[] {
+  const { graph } = changed
+  const comparingName = listRelevantStatements(changed).filter(
+    target => canDecide(target, changed) && isInPolicy(target, graph) && comparesRelease(target),
+  )
+  const guarded = unreached.filter(
+    target => listAccessSites(target, graph).length > 0 && isBehindClusterCondition(target, graph),
+  )
+  return [...comparingName, ...guarded]
+}
+
+/** The places in templates where a statement prints a part of a policy, or the identity of a workload. */
+export const listAccessSites = (target: PlacedStatement, graph: CallGraph): PlacedStatement[] =>
+  [...graph.pathTo(target).callSites].filter(canDecideAccess)
+
+const getStatementText = ({ file, statement }: PlacedStatement): string =>
+  file.text().slice(statement.start, statement.end)
+
+const COMPARING_FUNCTION = /^(?:eq|ne|has\w*|contains|get|index|regexMatch)$/
+
+/** Whether code asks under which name or in which namespace the chart is installed. No value can set that, so only one of its cases is rendered. */
+const comparesRelease = ({ statement }: PlacedStatement): boolean =>
+  readsReleaseNameOrNamespace(statement) &&
+  !onlyDecidesName(statement) &&
+  listOperands(statement).some(operand => operand.type === 'function' && COMPARING_FUNCTION.test(operand.name))
+
+/**
  * The places where a change together with something that is read from the cluster decides a policy, or the account or
- * the labels of a workload. It renders the release with its own values and with those of the
- * coverage. Templates with a change that no values reach are left out, because they are listed anyway.
+ * the labels of a workload. It renders the release with its own values and with those of the coverage.
  */
 export function* findPlacesDecidedByCluster(
-  { graph, edited, reading }: ChangedStatements,
+  changed: ChangedStatements,
   chart: Chart,
   release: Release,
-  { renderings, unreached }: Coverage,
+  { renderings }: Coverage,
 ): Task<PlacedStatement[]> {
+  const { graph, edited, reading } = changed
   if (edited.size + reading.length === 0) return []
   const written = unwrapStatements(new Set(graph.statements))
   const changes = {
     edited: unwrapStatements(edited),
     reading: unwrapStatements(new Set(reading)),
+    renderedBothWays: unwrapStatements(new Set(listUpgradeReads(changed))),
     isWritten: (statement: Statement) => written.has(statement),
   }
   const results = yield* mapTask([[], ...renderings.map(({ set }) => set)], set => {
     const values = [...release.values, ...set.map(argument => ({ set: argument }))]
     return findUndecidedStatements(chart.loaded, { ...release, values }, changes, chart.budget)
   })
-  if (results.includes(undefined)) return [...edited, ...reading].filter(target => canChangeAnswer(target, graph))
-  const listedTemplates = new Set(unreached.flatMap(target => [...graph.pathTo(target).templates]))
+  if (results.includes(undefined)) return listRelevantStatements(changed)
   return graph.statements.filter(
     placed =>
       placed.definition === undefined &&
-      !listedTemplates.has(placed.file) &&
       results.some(undecided => undecided?.has(placed.statement)) &&
       canDecideAccess(placed),
   )

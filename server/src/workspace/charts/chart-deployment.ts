@@ -8,7 +8,7 @@ import { onceTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { IN_DEPLOYMENT } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
-import { type Coverage, coverStatements } from '../../helm/cover.ts'
+import type { Coverage } from '../../helm/cover.ts'
 import {
   coverTemplates,
   findArgumentsToSwitchOn,
@@ -21,12 +21,8 @@ import type { Deployment } from '../deployment.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
 import { resolveVersionRange } from '../options.ts'
 import type { Project } from '../project.ts'
-import {
-  type CounterpartOf,
-  findChangedStatements,
-  findPlacesDecidedByCluster,
-  listCoverageGoals,
-} from './changed-statements.ts'
+import { type ChangeCoverage, coverChanges } from './change-coverage.ts'
+import type { CounterpartOf } from './changed-statements.ts'
 import { relativePath, toFolderPrefix } from './find-charts.ts'
 import { type Installation, installRelease } from './install.ts'
 import { searchInTemplates } from './policy-templates.ts'
@@ -34,7 +30,9 @@ import { listWrittenKinds } from './template-kinds.ts'
 
 export type { PlacedStatement } from '../../helm/call-graph.ts'
 export { compareChartVersions } from '../../helm/chart.ts'
-export type { Coverage } from '../../helm/cover.ts'
+export { formatAssignment } from '../../helm/cover.ts'
+export { PLACEHOLDER_VALUE } from '../../helm/trace-branches.ts'
+export { splitSetPath } from '../../helm/value-paths.ts'
 
 /** What a question can tell about a release. The definition of the deployment wins over it. */
 export interface ReleaseChoice {
@@ -45,6 +43,7 @@ export interface ReleaseChoice {
   namespace?: string | undefined
   /** Further arguments of --set. */
   set?: readonly string[] | undefined
+  isUpgrade?: boolean | undefined
   /** The release only has the output of the templates that can print one of these kinds. */
   onlyKinds?: readonly string[] | undefined
 }
@@ -70,6 +69,8 @@ export interface ChartDeployment extends Deployment {
   silent: readonly ChartFile[]
   /** The same in another namespace. */
   inNamespace(namespace: string): Task<ChartDeployment>
+  /** The same release when it is upgraded, instead of installed. */
+  asUpgrade(): Task<ChartDeployment>
   /** The same with further arguments of --set. */
   withValues(set: readonly string[]): Task<ChartDeployment>
   /** The same with the values that make one of these print something; undefined if none are found. */
@@ -77,7 +78,7 @@ export interface ChartDeployment extends Deployment {
   /** For each disabled list item in these templates, the arguments of --set that enable it. */
   findItemSwitches(templates: readonly ChartFile[]): Task<Switches<string>>
   /** The further values with which it runs the statements that differ from another version. */
-  coverChanges(counterpartOf: CounterpartOf): Task<Coverage>
+  coverChanges(counterpartOf: CounterpartOf): Task<ChangeCoverage>
   /** The further values with which it runs all conditional statements of its templates for these kinds. */
   coverKinds(kinds: readonly string[]): Task<Coverage>
 }
@@ -165,12 +166,12 @@ function findSwitchesOfKinds(inputs: ChartInputs, choice: ReleaseChoice): Task<S
 }
 
 function toRelease({ chart, definition, valuesFiles }: ChartInputs, choice: ReleaseChoice): Release {
-  const { kubernetesVersion, release: name = chart.name, namespace = 'default', set = [] } = choice
+  const { kubernetesVersion, release: name = chart.name, namespace = 'default', set = [], isUpgrade } = choice
   const values = [
     ...valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file })),
     ...[...(definition.set ?? []), ...set].map(argument => ({ set: argument })),
   ]
-  return { name, namespace, kubernetesVersion, values }
+  return { name, namespace, kubernetesVersion, values, isUpgrade }
 }
 
 /**
@@ -195,6 +196,8 @@ function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Insta
     ...built,
     ...createValueSearches(chart, release, further => variants(JSON.stringify(further))()),
     inNamespace: otherNamespace => deployRelease(inputs, { ...choice, namespace: otherNamespace }),
+    asUpgrade: onceTask(() => deployRelease(inputs, { ...choice, isUpgrade: true }, built)),
+    coverChanges: counterpartOf => coverChanges({ chart, release, gaps: built.gaps }, counterpartOf),
     source: 'chart',
     path,
     files: new Set(files.keys()),
@@ -233,7 +236,7 @@ function createValueSearches(
   chart: Chart,
   release: Release,
   withValues: ChartDeployment['withValues'],
-): Pick<ChartDeployment, 'withValues' | 'withTemplate' | 'findItemSwitches' | 'coverChanges' | 'coverKinds'> {
+): Pick<ChartDeployment, 'withValues' | 'withTemplate' | 'findItemSwitches' | 'coverKinds'> {
   const switches = memoize((template: ChartFile) => onceTask(() => findArgumentsToSwitchOn(chart, release, template)))
   return {
     withValues,
@@ -242,12 +245,6 @@ function createValueSearches(
       return set && { set, deployment: yield* withValues(set) }
     },
     findItemSwitches: templates => findSwitchArguments({ chart, release, templates: new Set(templates) }, hasListItem),
-    *coverChanges(counterpartOf) {
-      const changed = findChangedStatements(chart, counterpartOf)
-      if (!changed) return { renderings: [], unreached: [] }
-      const coverage = yield* coverStatements(chart.loaded, release, listCoverageGoals(changed), chart.budget)
-      return { ...coverage, decidedByCluster: yield* findPlacesDecidedByCluster(changed, chart, release, coverage) }
-    },
     coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
   }
 }

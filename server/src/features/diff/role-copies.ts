@@ -1,0 +1,75 @@
+/** A repository often has the same role in several manifests, and a new permission is added to only one of them. */
+
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { createGrantTest, splitGrantedRules, summarizePermissions } from '../../analyzers/rbac/markers/permissions.ts'
+import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
+import type { DiffLocation, PermissionChange } from '../../api/diff.ts'
+import type { GrantedRule } from '../../api/request.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { prefilter } from '../../base/prefilter.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+
+/** Notes such as "The copy of ClusterRole kiln in laptop.yaml lacks create on jobs (batch)." */
+export function describeOutdatedCopies(
+  changes: readonly PermissionChange[],
+  deployments: readonly Deployment[],
+  snapshot: Snapshot,
+): string[] {
+  const gains = changes.filter(
+    ({ change, location, optInValues }) =>
+      change === 'gained' && !optInValues && ['Role', 'ClusterRole'].includes(location.kind),
+  )
+  const roles = distinctBy(
+    gains.map(({ location }) => location),
+    ({ object }) => object,
+  )
+  return roles.flatMap(role => {
+    const rules = gains.filter(({ location }) => location.object === role.object).map(({ rule }) => rule)
+    return describeMissing(role, splitGrantedRules(rules), findCopies(role, deployments, snapshot), snapshot) ?? []
+  })
+}
+
+/** undefined if all copies grant the permissions. */
+function describeMissing(
+  role: DiffLocation,
+  gained: readonly GrantedRule[],
+  copies: readonly KubernetesObject[],
+  { nameOf }: Snapshot,
+): string | undefined {
+  const listMissing = (copy: KubernetesObject) => {
+    const isGranted = createGrantTest(listRules(copy))
+    return gained.filter(permission => !isGranted(permission))
+  }
+  const outdated = copies.filter(copy => listMissing(copy).length > 0)
+  if (outdated.length === 0) return undefined
+  const paths = [...new Set(outdated.map(({ uri }) => nameOf(resolvePath(uri))))]
+  const missing = summarizePermissions([...new Set(outdated.flatMap(listMissing))])
+  const [noun, verb] = paths.length > 1 ? ['copies', 'lack'] : ['copy', 'lacks']
+  return `The ${noun} of ${role.object} in ${formatShortList(paths, unquoted)} ${verb} ${missing}.`
+}
+
+const listRules = (role: KubernetesObject) => indexRbac([role]).roles.flatMap(({ model }) => model.rules)
+
+const mayHaveRoleNamed = prefilter((file: SourceFile, name: string) => file.text().includes(name))
+
+/** The roles with the same kind and name in other manifests. The base or the patch of a role is no copy: one build reads both. */
+function findCopies(role: DiffLocation, deployments: readonly Deployment[], { files }: Snapshot): KubernetesObject[] {
+  const ownPath = resolvePath(role.uri)
+  const builds = deployments.filter(({ source, files }) => source !== 'files' && files.has(ownPath))
+  const isSameRole = (object: KubernetesObject) => {
+    const { name, namespace } = readObjectName(object)
+    return (
+      object.kind === role.kind && name === role.name && (role.kind === 'ClusterRole' || namespace === role.namespace)
+    )
+  }
+  return [...files.values()]
+    .filter(file => file.path !== ownPath && !builds.some(build => build.files.has(file.path)))
+    .filter(file => mayHaveRoleNamed(file, role.name))
+    .flatMap(file => file.objects())
+    .filter(object => isSameRole(object) && listRules(object).length > 0)
+}

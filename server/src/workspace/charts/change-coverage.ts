@@ -1,0 +1,88 @@
+/** Finds the renderings that a diff needs to see the changed lines of a chart, and the lines that no rendering shows. */
+
+import { mapTask, type Task } from '../../base/task.ts'
+import { failedTemplateOf, type Gap } from '../../cluster/gap.ts'
+import type { PlacedStatement } from '../../helm/call-graph.ts'
+import type { Chart } from '../../helm/chart.ts'
+import { type CoveringValues, coverStatements } from '../../helm/cover.ts'
+import type { Release } from '../../helm/types.ts'
+import {
+  type ChangedStatements,
+  type CounterpartOf,
+  findChangedStatements,
+  findPlacesDecidedByCluster,
+  listAccessSites,
+  listCoverageGoals,
+  listStatementsBeyondValues,
+  listUpgradeReads,
+} from './changed-statements.ts'
+
+export interface ChangeCoverage {
+  renderings: ReleaseVariant[]
+  /** The changed statements that no rendering shows. A statement can be listed for several causes. */
+  missed: { target: PlacedStatement; cause: MissCause }[]
+}
+
+/** A further rendering of a release: with more values, as an upgrade, or both. */
+export interface ReleaseVariant extends CoveringValues {
+  isUpgrade: boolean
+}
+
+/**
+ * - `cluster`: the statement depends on the cluster, the release or a random value.
+ * - `failure`: its template fails with the release's own values.
+ * - `values`: it only depends on values, and none were found that enable it.
+ */
+export type MissCause = 'cluster' | 'failure' | 'values'
+
+/** The upgrade with the release's own values. */
+const PLAIN_UPGRADE: ReleaseVariant = {
+  set: [],
+  assignments: [],
+  targets: [],
+  isMadeUp: false,
+  enablesTarget: true,
+  isUpgrade: true,
+}
+
+/** Covers the statements that differ from another version of the chart. `gaps` are those of the release with its own values. */
+export function* coverChanges(
+  { chart, release, gaps }: { chart: Chart; release: Release; gaps: readonly Gap[] },
+  counterpartOf: CounterpartOf,
+): Task<ChangeCoverage> {
+  const changed = findChangedStatements(chart, counterpartOf)
+  if (!changed) return { renderings: [], missed: [] }
+  const needsUpgrade = listUpgradeReads(changed).length > 0
+  const install = yield* coverRelease(changed, chart, release)
+  const upgrades = yield* mapTask(needsUpgrade ? [{ ...release, isUpgrade: true }] : [], upgrade =>
+    coverRelease(changed, chart, upgrade),
+  )
+  const coverages = [install, ...upgrades]
+  const unreached = install.unreached.filter(target => upgrades.every(({ unreached }) => unreached.includes(target)))
+  const ofCluster = [
+    ...coverages.flatMap(({ decidedByCluster }) => decidedByCluster),
+    ...listStatementsBeyondValues(changed, unreached),
+  ]
+  const failedTemplates = new Set(gaps.map(failedTemplateOf))
+  const isInFailedTemplate = (target: PlacedStatement) =>
+    listAccessSites(target, changed.graph).some(({ file }) => failedTemplates.has(file.text()))
+  return {
+    renderings: [...(needsUpgrade ? [PLAIN_UPGRADE] : []), ...coverages.flatMap(({ renderings }) => renderings)],
+    missed: [
+      ...ofCluster.map(target => ({ target, cause: 'cluster' as const })),
+      ...unreached.map(target => ({
+        target,
+        cause: isInFailedTemplate(target) ? ('failure' as const) : ('values' as const),
+      })),
+    ],
+  }
+}
+
+function* coverRelease(changed: ChangedStatements, chart: Chart, release: Release) {
+  const coverage = yield* coverStatements(chart.loaded, release, listCoverageGoals(changed), chart.budget)
+  return {
+    renderings: coverage.renderings.map(values => ({ ...values, isUpgrade: release.isUpgrade === true })),
+    unreached: coverage.unreached,
+    decidedByCluster: yield* findPlacesDecidedByCluster(changed, chart, release, coverage),
+  }
+}
