@@ -42,7 +42,7 @@ async function run(script: string) {
 }
 
 const [SAME, LIST, GAINED, LOST] = [
-  /^No change$/m,
+  /^No change in /m,
   /^ {2}\+ list on pods$/m,
   /^ {2}\+ get on pods$/m,
   /^ {2}- get on pods$/m,
@@ -101,7 +101,7 @@ const changes: [name: string, script: string, output: RegExp][] = [
   [
     'files that Git ignores',
     'put .gitignore out; sed s/ann/bob/ app/a.yaml > b; mkdir out; mv b out/b.yaml; whichrule diff',
-    /^Git ignores .*out\/b\.yaml.*\n\nNo change$/m,
+    /^Git ignores .*out\/b\.yaml.*\n\nNo change in /m,
   ],
   ['a link', 'ln -s app link; commit; widen app/a.yaml; whichrule diff link', LIST],
   ['links in a circle', 'ln -s x y; ln -s y x; ln -s . self; ln -s z/z z; commit; whichrule diff', SAME],

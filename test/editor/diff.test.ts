@@ -42,7 +42,7 @@ async function commit(code: VsCode): Promise<void> {
   git(code.folder, 'add', '.')
   git(code.folder, 'commit', '--quiet', '-m', 'Change the permissions')
   await code.run('Git: Refresh')
-  await seeTotals(code, 'No change')
+  await seeTotals(code, 'No change in permissions, connections, audit rules or mounts')
 }
 
 /** The edit is not saved. */

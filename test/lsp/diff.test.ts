@@ -85,7 +85,7 @@ test('The lens is silent while its object has a syntax error', async () => {
 
 test('The diff and the lens follow unsaved edits and commits', async () => {
   const editor = await openChanged(FILES, { 'app/roles.yaml': ROLES })
-  assert.equal((await editor.diff())?.totals, 'No change')
+  assert.equal((await editor.diff())?.totals, 'No change in permissions, connections, audit rules or mounts')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
   editor.edit('app/roles.yaml', 'pods', 'pods, secrets, configmaps')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), ['+2 permissions for shop/web, 1 dangerous'])
@@ -102,7 +102,7 @@ test('The diff and the lens follow unsaved edits and commits', async () => {
   editor.edit('app/roles.yaml', 'services', 'services, pods')
   assert.equal((await editor.changeLenses('app/roles.yaml'))[0], 'Show what changed')
   await editor.commit({ 'app/roles.yaml': editor.textOf('app/roles.yaml') })
-  assert.equal((await editor.diff())?.totals, 'No change')
+  assert.equal((await editor.diff())?.totals, 'No change in permissions, connections, audit rules or mounts')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
 })
 

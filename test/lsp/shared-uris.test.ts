@@ -56,6 +56,9 @@ test("the files of the walkthrough do not change the answers or the diff of the 
   await connection.sendNotification(BaselineNotification, { files: { [IN_WALKTHROUGH]: { text: DENYING } } })
   assert.equal(await explainError(client, URI), 'Denied')
   assert.equal(await explainError(client, IN_WALKTHROUGH), 'Allowed')
-  assert.equal((await connection.sendRequest(DiffRequest, {}))?.totals, 'No change')
+  assert.equal(
+    (await connection.sendRequest(DiffRequest, {}))?.totals,
+    'No change in permissions, connections, audit rules or mounts',
+  )
   assert.equal((await connection.sendRequest(WalkthroughDiffRequest, {}))?.totals, '+1 permission for shop/web')
 })

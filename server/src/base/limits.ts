@@ -124,6 +124,8 @@ export const DISPLAY_LIMITS = {
   names: 4,
   /** The lines below "Other edits", including the one that counts the rest. */
   otherEdits: 3,
+  /** The lines of a diff report that fails `--fail-on`, without `--verbose`. */
+  failingDiffLines: 60,
   /** The characters of a line in a list of permissions. A wider table has several lines for each row. */
   permissionLine: 160,
   /** The characters below an input box that say who has access. */

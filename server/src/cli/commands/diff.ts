@@ -1,5 +1,4 @@
-import type { Diff } from '../../api/diff.ts'
-import { listDiffEntries } from '../../output/diff/plan.ts'
+import { decideVerdict } from '../../output/diff/verdict.ts'
 import { splitRevisionArgument } from '../baseline/revision-argument.ts'
 import { diffAgainstBaseline } from '../baseline/versions.ts'
 import type { Command, ExitStatus } from '../command.ts'
@@ -26,6 +25,7 @@ const OPTIONS = {
     description: 'Fail only for changes that open something or log less, or only for dangerous ones.',
   },
   'allow-not-compared': { description: 'Do not fail for changes that cannot be compared.' },
+  verbose: { description: 'With --fail-on, do not shorten the report or summarize opt-in chart features.' },
   baseline: {
     value: 'PATH|git:REV',
     isPath: true,
@@ -52,18 +52,6 @@ export const diffCommand: Command<typeof OPTIONS> = {
   run,
 }
 
-const FAILS: Record<'change' | 'opened' | 'danger', (diff: Diff) => boolean> = {
-  change: diff => listDiffEntries(diff).length > 0,
-  opened: diff =>
-    FAILS.danger(diff) ||
-    diff.permissions.some(({ change }) => change === 'gained') ||
-    diff.audit.some(({ logs }) => logs !== 'more') ||
-    diff.connections.some(
-      ({ after, workload }) => after.length > 0 || (workload?.change === 'added' && workload.isAllowedByRule),
-    ),
-  danger: diff => listDiffEntries(diff).some(({ danger }) => danger !== undefined),
-}
-
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { baseline = args.values.baseline, words: positionals } =
     args.values.baseline === undefined
@@ -71,7 +59,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
       : { words: args.positionals }
   const { values, positionals: words } = withNamedChart({ ...args, positionals }, terminal)
   const format = values.format ?? 'text'
-  const failOn = values['fail-on'] ?? 'change'
+  const failOn = values['fail-on']
   const given = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'diff'),
     featureGates: parseFeatureGatesOption(values['feature-gates']),
@@ -81,8 +69,8 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const diff = await diffAgainstBaseline({ baseline: baseline ?? 'git:HEAD', words, values, given }, terminal)
   // The objects of a file that cannot be read would look removed, or unchanged.
   if (terminal.hasFailed()) return 2
-  await terminal.out(formatDiff(diff, format, terminal.color, baseline), format)
-  if (diff.notCompared.some(({ isError }) => isError)) return 2
-  const isUnproven = diff.notCompared.length > 0 && !values['allow-not-compared']
-  return isUnproven || FAILS[failOn](diff) ? 1 : 0
+  const { status, reasons } = decideVerdict(diff, { failOn, allowNotCompared: values['allow-not-compared'] === true })
+  const view = { format, color: terminal.color, baseline, failOn, reasons, isVerbose: values.verbose === true }
+  await terminal.out(formatDiff(diff, view), format)
+  return status
 }

@@ -1,42 +1,160 @@
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import { formatFileLine } from '../../api/answer-notes.ts'
-import type { Diff } from '../../api/diff.ts'
+import type { Diff, DiffEntry, NotCompared } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { inlineCode } from '../../base/markdown.ts'
 import { toPrintableLine } from '../../base/printable.ts'
+import { countInWords, ITEMS_LIMIT, shortenList } from '../../base/wording.ts'
 import type { Line } from '../../output/diff/lines.ts'
-import { type Block, buildDiffBlocks, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
+import { summarizeOptInEntries } from '../../output/diff/opt-in.ts'
+import { type Block, buildDiffSections, filterDiff, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
+import type { FailOn, FailureReason } from '../../output/diff/verdict.ts'
 import { createPaint, type Paint } from '../color.ts'
+import { describeFailure } from './diff-failure.ts'
 
 export const DIFF_FORMATS = ['text', 'markdown', 'json'] as const
 
-export function formatDiff(
-  diff: Diff,
-  format: (typeof DIFF_FORMATS)[number],
-  color: boolean,
-  baseline?: string,
-): string {
-  if (format === 'json') return `${JSON.stringify(diff)}\n`
-  const paint = createPaint(color && format === 'text')
-  const blocks = Array.from(groupBy(buildDiffBlocks(diff), ({ titles }) => titles.join('\n')).values(), same =>
-    [
-      ...(same[0]?.titles ?? []).map(title => paint.bold(toPrintableLine(title))),
-      ...same.flatMap(block => linesOf(block, paint)),
-    ].join('\n'),
-  )
-  const notes = listDiffNotes(diff, baseline).map(note => paint.dim(toPrintableLine(note)))
-  const parts = notes.length > 0 ? [...blocks, notes.join('\n')] : blocks
-  const totals = toPrintableLine(formatDiffTotals(diff))
-  if (format === 'text') return `${[...parts, paint.bold(totals)].join('\n\n')}\n`
+export interface DiffView {
+  format: (typeof DIFF_FORMATS)[number]
+  color: boolean
+  /** As in the option. */
+  baseline: string | undefined
+  failOn: FailOn | undefined
+  reasons: readonly FailureReason[]
+  isVerbose: boolean
+}
+
+/** The parts of a report, before they are formatted. */
+interface Report {
+  /** The causes of `reasons`. */
+  failing: Block[]
+  passing: Block[]
+  notes: string[]
+  optIns: string[]
+  totals: string
+  /** Empty without `--fail-on`, because the report is then not a check. */
+  reasons: readonly FailureReason[]
+}
+
+/** A line of the report's body. */
+interface Row {
+  text: string
+  /** A title or an empty line, with which a shortened body must not end. */
+  isHeading?: true
+  /** The location of the row's block, which a shortened body keeps. */
+  causeRows?: Row[]
+  isFailing?: true
+}
+
+export function formatDiff(diff: Diff, view: DiffView): string {
+  if (view.format === 'json') return `${JSON.stringify(diff)}\n`
+  const paint = createPaint(view.color && view.format === 'text')
+  const report = planReport(diff, view)
+  const frame = (body: readonly Row[]) =>
+    view.format === 'text' ? frameText(body, report, view, paint) : frameMarkdown(body, report, view)
+  const rows = bodyRows(report, paint, titles => titles)
+  if (view.isVerbose || report.reasons.length === 0) return frame(rows)
+  const frameLines = frame([EMPTY_ROW]).trimEnd().split('\n').length - 1
+  const room = DISPLAY_LIMITS.failingDiffLines - frameLines
+  if (rows.length <= room) return frame(rows)
+  // The subjects of one binding could otherwise fill the report before its first entry.
+  const withFewTitles = bodyRows(report, paint, titles => shortenList(titles, ITEMS_LIMIT))
+  return frame(shortenBody(withFewTitles, rows.length, room))
+}
+
+function planReport(diff: Diff, { failOn, reasons: given, isVerbose, baseline }: DiffView): Report {
+  const reasons = failOn ? given : []
+  const optIns = failOn === 'danger' ? summarizeOptInEntries(diff) : []
+  const counted = failOn === 'danger' ? selectChanges(diff, change => !isOptIn(change)) : diff
+  const shown = isVerbose ? diff : counted
+  const causes = new Set(reasons.flatMap<DiffEntry | NotCompared>(reason => reason.causes))
+  const failingPart = selectChanges(shown, change => causes.has(change))
+  const passingPart = selectChanges(shown, change => !causes.has(change))
+  const [failing = [], passing = []] = buildDiffSections([failingPart, passingPart])
+  return {
+    failing,
+    passing,
+    notes: listDiffNotes(passingPart, baseline),
+    optIns: isVerbose ? [] : optIns,
+    totals: toPrintableLine(formatDiffTotals(counted, optIns.length)),
+    reasons,
+  }
+}
+
+const selectChanges = (diff: Diff, passes: (change: DiffEntry | NotCompared) => boolean): Diff => ({
+  ...filterDiff(diff, passes),
+  notCompared: diff.notCompared.filter(passes),
+})
+
+const isOptIn = (change: DiffEntry | NotCompared): boolean =>
+  'optInValues' in change && change.optInValues !== undefined
+
+const EMPTY_ROW: Row = { text: '', isHeading: true }
+
+type SelectTitles = (titles: readonly string[]) => readonly string[]
+
+function bodyRows({ failing, passing, notes, optIns }: Report, paint: Paint, selectTitles: SelectTitles): Row[] {
+  const paragraphsOf = (blocks: readonly Block[]) =>
+    Array.from(groupBy(blocks, ({ titles }) => titles.join('\n')).values(), (same): Row[] => [
+      ...selectTitles(same[0]?.titles ?? []).map(title => headingRow(paint.bold(toPrintableLine(title)))),
+      ...same.flatMap(block => blockRows(block, paint)),
+    ])
+  const paragraphs: Row[][] = [
+    ...paragraphsOf(failing).map(rows => rows.map((row): Row => ({ ...row, isFailing: true }))),
+    failing.length > 0 && passing.length > 0 ? [headingRow('The following changes do not fail the check.')] : [],
+    ...paragraphsOf(passing),
+    notes.map(note => ({ text: paint.dim(toPrintableLine(note)) })),
+    optIns.map(line => ({ text: toPrintableLine(line) })),
+  ]
+  return paragraphs.filter(rows => rows.length > 0).flatMap((rows, i) => (i === 0 ? rows : [EMPTY_ROW, ...rows]))
+}
+
+const headingRow = (text: string): Row => ({ text, isHeading: true })
+
+/** Keeps the first rows that fit into `room`, and says how many of the `total` rows are left out. */
+function shortenBody(rows: readonly Row[], total: number, room: number): Row[] {
+  // The location of the last block, an empty line and the notice need three rows.
+  const end = rows.slice(0, room - 3).findLastIndex(({ isHeading }) => !isHeading) + 1
+  const kept = [...rows.slice(0, end), ...(rows[end - 1]?.causeRows ?? [])]
+  const hasMoreFailures = rows.slice(kept.length).some(({ isFailing }) => isFailing)
+  const leftOut = `Left out: ${countInWords(total - kept.length, 'line')}${hasMoreFailures ? ', with more changes that fail the check' : ''}.`
+  return [...kept, EMPTY_ROW, { text: `${leftOut} --verbose and --format json show everything.` }]
+}
+
+function frameText(body: readonly Row[], { totals, reasons }: Report, { baseline }: DiffView, paint: Paint): string {
+  const failures = reasons.flatMap(reason => {
+    const { why, advice } = describeFailure(reason, { baseline, quote: code => `"${toPrintableLine(code)}"` })
+    return [`${paint.bold(paint.severity('error', 'Failed:'))} ${why}`, ...advice.map(line => `  ${line}`)]
+  })
+  return joinParagraphs([body.map(({ text }) => text), [paint.bold(totals)], failures])
+}
+
+function frameMarkdown(body: readonly Row[], { totals, reasons }: Report, { baseline }: DiffView): string {
   // In code, a name cannot become a link, a picture or a mention. GitHub colors the lines that start with + and -.
-  const body = parts.join('\n\n').replace(/^ {2}(?=[-+~?=] )/gm, '')
-  const fence = '`'.repeat((body.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length + 1), 3))
-  return `### What this change opens and closes\n\n${inlineCode(totals)}\n${body && `\n${fence}diff\n${body}\n${fence}\n`}`
+  const lines = body.map(({ text }) => text.replace(/^ {2}(?=[-+~?=] )/, ''))
+  const backticks = lines.join('\n').match(/`+/g) ?? []
+  const fence = '`'.repeat(backticks.reduce((most, { length }) => Math.max(most, length + 1), 3))
+  const failures = reasons.map(reason => {
+    const { why, advice } = describeFailure(reason, { baseline, quote: code => inlineCode(toPrintableLine(code)) })
+    return [`**Failed:** ${why}`, ...advice]
+  })
+  return joinParagraphs([
+    ['### What this change opens and closes'],
+    [inlineCode(totals)],
+    lines.length > 0 ? [`${fence}diff`, ...lines, fence] : [],
+    ...failures,
+  ])
+}
+
+function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
+  const texts = paragraphs.filter(lines => lines.length > 0).map(lines => lines.join('\n'))
+  return `${texts.join('\n\n')}\n`
 }
 
 const RESULTS = { '+': 'match', '-': 'no-match', '~': 'depends', '?': 'depends', '=': 'match' } as const
 
-function linesOf({ location, deployments, lines }: Block, paint: Paint): string[] {
+function blockRows({ location, deployments, lines }: Block, paint: Paint): Row[] {
   const file = location && formatFileLine(location.uri, location.range)
   const place = location && `${location.isRemoved ? 'removed ' : ''}${location.object} at ${file}`
   // The name of a file already shows the folder or chart that it is in.
@@ -48,5 +166,6 @@ function linesOf({ location, deployments, lines }: Block, paint: Paint): string[
     `  ${paint.result(RESULTS[sign], `${sign} ${toPrintableLine(text)}`)}` +
     (danger ? `  ${paint.bold(paint.severity('error', `! ${toPrintableLine(danger)}`))}` : '') +
     (gap ? `  ${paint.dim(`(${toPrintableLine(gap)})`)}` : '')
-  return [...lines.map(lineText), ...(cause ? [paint.dim(`    ${toPrintableLine(cause)}`)] : [])]
+  const causeRows = cause ? [{ text: paint.dim(`    ${toPrintableLine(cause)}`) }] : []
+  return [...lines.map(line => ({ text: lineText(line), causeRows })), ...causeRows]
 }

@@ -43,10 +43,12 @@ export function draftDiffLine(
   text: string,
   { danger, dependsOn }: Pick<DiffEntry, 'danger' | 'dependsOn'>,
 ): DraftLine {
-  const warning = danger !== undefined && sign !== '-' && { danger: `can ${danger}` }
+  const warning = sign !== '-' && formatDanger(danger)
   if (!dependsOn) return { sign, text, ...warning }
   return { sign: '?', text: `${MAYBE[sign] ?? ''}${text}`, ...warning, dependsOn }
 }
+
+const formatDanger = (danger: string | undefined) => danger !== undefined && { danger: `can ${danger}` }
 
 const MAYBE: Readonly<Partial<Record<Sign, string>>> = { '+': 'may gain: ', '-': 'may lose: ' }
 
@@ -85,7 +87,9 @@ const bucketsInWords = (buckets: readonly string[]): string =>
 
 function describeAudit(entry: AuditChange): Described {
   const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'
-  return { entry, title: 'Audit log', lines: [draftDiffLine(sign, auditChangeInWords(entry), entry)] }
+  // Unlike a lost permission or a closed port, a lost audit event can be dangerous.
+  const line = { ...draftDiffLine(sign, auditChangeInWords(entry), entry), ...formatDanger(entry.danger) }
+  return { entry, title: 'Audit log', lines: [line] }
 }
 
 function describeDriver(entry: DriverChange): Described {

@@ -12,12 +12,21 @@ import { type DraftLine, describeDiffEntries, rankDiffLine, sortDiffLines } from
 export type { Block }
 
 /** Blocks with a dangerous line come first, then those that open something. Those that are not compared are last. */
-export function buildDiffBlocks(diff: Diff): Block[] {
+export const buildDiffBlocks = (diff: Diff): Block[] => buildDiffSections([diff]).flat()
+
+/** Builds the blocks for parts of a diff that are shown one after the other. The parts share the numbers of their gaps. */
+export function buildDiffSections(parts: readonly Diff[]): Block[][] {
+  const drafts = parts.map(draftSortedBlocks)
+  const blocks = addGapNotesToBlocks(drafts.flat())
+  return drafts.map(({ length }) => blocks.splice(0, length))
+}
+
+function draftSortedBlocks(diff: Diff): DraftBlock[] {
   const changes = [...entryBlocks(diff), ...draftConnectionBlocks(diff.connections)]
   const sorted = changes.sort((a, b) => Math.min(...a.lines.map(rankDiffLine)) - Math.min(...b.lines.map(rankDiffLine)))
   // Blocks with the same titles are shown together, and a gap has to be stated where a reader first meets it.
   const shown = [...groupBy(sorted, ({ titles }) => titles.join('\n')).values()].flat()
-  return addGapNotesToBlocks([...shown, ...notComparedBlocks(diff.notCompared)])
+  return [...shown, ...notComparedBlocks(diff.notCompared)]
 }
 
 function entryBlocks(diff: Diff): DraftBlock[] {
@@ -43,15 +52,21 @@ function notComparedBlocks(items: readonly NotCompared[]): DraftBlock[] {
 }
 
 /** What follows the blocks. `baseline` is as in the option. */
-export function listDiffNotes({ notes, assumptions, notCompared }: Diff, baseline = 'git:HEAD'): string[] {
+export function listDiffNotes({ notes, assumptions, notCompared }: Diff, baseline?: string): string[] {
   const canDownload = notCompared.some(({ needsDownload }) => needsDownload)
   return [
     // It comes first, because "them" is the last block.
-    ...(canDownload ? [`Run "whichrule download --baseline ${baseline}" to compare them.`] : []),
+    ...(canDownload ? [`Run "${formatDownloadCommand(baseline)}" to compare them.`] : []),
     ...distinct(notes),
     ...assumptions.map(assumption => `Assumes ${assumption}.`),
   ]
 }
+
+export const formatDownloadCommand = (baseline = 'git:HEAD'): string => `whichrule download --baseline ${baseline}`
+
+/** "2 changes". Equal changes of several deployments count once. */
+export const countNotCompared = (items: readonly NotCompared[]): string =>
+  countInWords(distinct(items.map(({ reason }) => reason)).length, 'change')
 
 export const listDiffEntries = ({ permissions, connections, audit, drivers }: Diff): DiffEntry[] => [
   ...permissions,
@@ -72,9 +87,9 @@ export const filterDiff = (diff: Diff, passes: (entry: DiffEntry) => boolean): D
 
 /**
  * "+2 permissions for shop/web, 1 dangerous". A permission is one verb on one resource, and a connection is one line. Equal
- * changes of several deployments count once.
+ * changes of several deployments count once. `optInCount` is the number of opt-in features whose entries were taken out of the diff.
  */
-export function formatDiffTotals(given: Diff): string {
+export function formatDiffTotals(given: Diff, optInCount = 0): string {
   const seen = new Set<string>()
   const diff = filterDiff(given, ({ deployment, location, relatedLocations, ...rest }) => {
     const key = JSON.stringify([rest, location.uri])
@@ -107,10 +122,10 @@ export function formatDiffTotals(given: Diff): string {
     dangerous > 0 && `${dangerous} dangerous`,
     maybeDangerous > 0 && `${maybeDangerous} may be dangerous`,
     [...permissions, ...connections, ...audit, ...drivers].some(({ dependsOn }) => dependsOn) && 'partly uncertain',
-    given.notCompared.length > 0 &&
-      `${countInWords(distinct(given.notCompared.map(skippedChange => skippedChange.reason)).length, 'change')} not compared`,
+    optInCount > 0 && countInWords(optInCount, 'opt-in feature'),
+    given.notCompared.length > 0 && `${countNotCompared(given.notCompared)} not compared`,
   ]
-  return parts.filter(Boolean).join(', ') || 'No change'
+  return parts.filter(Boolean).join(', ') || 'No change in permissions, connections, audit rules or mounts'
 }
 
 /** "+2 -1 permissions"; "" if both are 0. */

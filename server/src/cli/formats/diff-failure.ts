@@ -1,0 +1,55 @@
+/** The end of a failing diff report: why it failed, and what to do. */
+import type { NotCompared } from '../../api/diff.ts'
+import { countNotCompared, formatDownloadCommand } from '../../output/diff/plan.ts'
+import type { FailureReason } from '../../output/diff/verdict.ts'
+
+export interface Failure {
+  why: string
+  advice: string[]
+}
+
+interface FailureOptions {
+  baseline: string | undefined
+  /** Marks a command or an option in the output format. */
+  quote: (code: string) => string
+}
+
+/** The sentences contain no names from the files, so Markdown can show them outside a code block. */
+export function describeFailure(reason: FailureReason, options: FailureOptions): Failure {
+  const { quote } = options
+  switch (reason.kind) {
+    case 'invalid':
+      return {
+        why: 'the change makes a file invalid, so the comparison can be wrong.',
+        advice: ['Fix the errors under "Changed, but not compared".'],
+      }
+    case 'danger':
+      return {
+        why: `the changes marked with ${quote('!')} are dangerous.`,
+        advice: [
+          'Revert or narrow them. If they are intended, a maintainer can accept them.',
+          `See "Continuous integration" in Whichrule's docs. The GitHub Action uses the label ${quote('whichrule-accepted')}.`,
+        ],
+      }
+    case 'opened':
+      return {
+        why: 'the change opens something, or weakens the audit log.',
+        advice: [`Revert or narrow it. To fail only for dangerous changes, use ${quote('--fail-on danger')}.`],
+      }
+    case 'change':
+      return { why: 'the change has an effect.', advice: [] }
+    case 'not-compared':
+      return describeNotCompared(reason.causes, options)
+  }
+}
+
+function describeNotCompared(causes: readonly NotCompared[], { baseline, quote }: FailureOptions): Failure {
+  const canDownload = causes.some(({ needsDownload }) => needsDownload)
+  return {
+    why: `${countNotCompared(causes)} could not be compared, and may open anything.`,
+    advice: [
+      ...(canDownload ? [`Run ${quote(formatDownloadCommand(baseline))} to compare remote sources.`] : []),
+      `To pass changes that were not compared, review them by hand and add ${quote('--allow-not-compared')}.`,
+    ],
+  }
+}
