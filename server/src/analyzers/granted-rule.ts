@@ -10,6 +10,8 @@ export interface Danger {
   text: string
   /** It only may be dangerous, because its role or one of its values is unknown. */
   isUnknown?: true
+  /** It is dangerous only because all users get it, so workloads do not inherit the danger. */
+  isForAllUsers?: true
 }
 
 export const UNKNOWN_DANGER: Danger = { text: 'do whatever the unknown role or value may allow', isUnknown: true }

@@ -29,7 +29,7 @@ export interface DiffEntry {
   /** The gaps that can undo it. Missing if it is definite. */
   dependsOn?: string[]
   /**
-   * What it allows, after "can": "read Secrets". Only for gains from the table of escalations, and for the internet. For a gain
+   * What it allows, after "can": "read Secrets". Only for new dangers, which can also be lost audit events. For a gain
    * that may be dangerous, it is "do whatever the unknown role or value may allow".
    */
   danger?: string
@@ -141,7 +141,7 @@ export interface AllowedPeers {
   dependsOn?: string[]
 }
 
-/** One request for each pair of an old and a new rule that log requests differently. Lost events come first. */
+/** One request for each pair of an old and a new rule that log requests differently. Dangers come first, then lost events. */
 export interface AuditChange extends DiffEntry {
   request: ApiRequest
   before: Recording

@@ -41,9 +41,12 @@ function portLines(entry: ConnectionChange): DraftLine[] {
   const lines: DraftLine[] = []
   if (after.length > 0)
     lines.push({ ...draftDiffLine('+', `${peer} on ${portsInShort(after)}`, entry), counts: 'opened' })
-  // With a gap, the line starts with "may lose".
+  // With a gap, the line starts with "may lose". The danger of the entry is about the ports that open.
   if (before.length > 0)
-    lines.push({ ...draftDiffLine('-', dependsOn ? closed : `no longer ${closed}`, entry), counts: 'closed' })
+    lines.push({
+      ...draftDiffLine('-', dependsOn ? closed : `no longer ${closed}`, dependsOn ? { dependsOn } : {}),
+      counts: 'closed',
+    })
   return lines
 }
 

@@ -43,12 +43,10 @@ export function draftDiffLine(
   text: string,
   { danger, dependsOn }: Pick<DiffEntry, 'danger' | 'dependsOn'>,
 ): DraftLine {
-  const warning = sign !== '-' && formatDanger(danger)
+  const warning = danger !== undefined && { danger: `can ${danger}` }
   if (!dependsOn) return { sign, text, ...warning }
   return { sign: '?', text: `${MAYBE[sign] ?? ''}${text}`, ...warning, dependsOn }
 }
-
-const formatDanger = (danger: string | undefined) => danger !== undefined && { danger: `can ${danger}` }
 
 const MAYBE: Readonly<Partial<Record<Sign, string>>> = { '+': 'may gain: ', '-': 'may lose: ' }
 
@@ -88,7 +86,7 @@ const bucketsInWords = (buckets: readonly string[]): string =>
 function describeAudit(entry: AuditChange): Described {
   const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'
   // Unlike a lost permission or a closed port, a lost audit event can be dangerous.
-  const line = { ...draftDiffLine(sign, auditChangeInWords(entry), entry), ...formatDanger(entry.danger) }
+  const line = draftDiffLine(sign, auditChangeInWords(entry), entry)
   return { entry, title: 'Audit log', lines: [line] }
 }
 

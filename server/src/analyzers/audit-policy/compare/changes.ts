@@ -20,7 +20,7 @@ export interface OutcomeChange {
   rules: readonly (AuditRule | undefined)[]
 }
 
-type Policies = readonly [before: AuditPolicy, after: AuditPolicy]
+export type Policies = readonly [before: AuditPolicy, after: AuditPolicy]
 
 const KINDS = ['resource', 'url'] as const
 
@@ -108,7 +108,7 @@ export const serializeAuditRule = (rule: AuditRule): string =>
     rule.resources.map(({ group, resources, resourceNames }) => [group, resources, resourceNames]),
   ])
 
-function changeOf(
+export function changeOf(
   policies: Policies,
   request: RequestAttributes,
   rules: readonly (AuditRule | undefined)[],
@@ -118,7 +118,7 @@ function changeOf(
   return isSameRecord(change) ? undefined : change
 }
 
-const pairOf = ({ before, after }: OutcomeChange): string => `${before.ruleIndex} ${after.ruleIndex}`
+export const pairOf = ({ before, after }: OutcomeChange): string => `${before.ruleIndex} ${after.ruleIndex}`
 
 const lossOf = ({ before, after }: OutcomeChange): number =>
   after.events?.length === 0 ? 2 : Math.sign(LEVELS.indexOf(before.level) - LEVELS.indexOf(after.level))

@@ -12,6 +12,7 @@ import { readAcceptedAuditPolicy } from '../loading/accepted.ts'
 import type { AuditPolicy } from '../model.ts'
 import { readAuditPolicy } from '../read.ts'
 import { describeOutcomeDetail, findOutcomeChanges, type OutcomeChange, withTypicalExamples } from './changes.ts'
+import { markAuditDangers, UNLOGGED_DANGER } from './dangers.ts'
 
 export function diffAuditPolicies({ changes, except, ...compared }: Compared): DiffDraft {
   const objects = mapVersions(version => compared[version].objects[0])
@@ -36,7 +37,9 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
   const masked = (policy: AuditPolicy) => ({ ...policy, rules: [...excepted, ...policy.rules] })
   const policies = [masked(before), masked(after)] as const
   const differences = findOutcomeChanges(...policies, minor)
-  if (!differences) return gap('an audit policy that is too different to find all requests that are logged differently')
+  const rated =
+    differences && markAuditDangers(withTypicalExamples(differences, policies, minor), policies, after, minor)
+  if (!rated) return gap('an audit policy that is too different to find all requests that are logged differently')
   const suspects = (paths: readonly (Suspect['path'] | undefined)[]) =>
     VERSIONS.flatMap((side, i) =>
       objects[side] && paths[i] ? { version: side, object: objects[side], path: paths[i] } : [],
@@ -44,13 +47,15 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
   const settings = ['omitStages', 'omitManagedFields'].flatMap(key =>
     suspects([before, after].map(policy => [...policy.path, key])).reverse(),
   )
-  const audit = withTypicalExamples(differences, policies, minor).map(change => {
+  const audit = rated.map(change => {
     const [first = whole, ...others] = suspects(change.rules.map(rule => rule?.path)).reverse()
     const detail = describeOutcomeDetail(change)
+    const danger = objects.after ? change.danger : UNLOGGED_DANGER
     return {
       request: toApiRequest(change.request),
       ...mapVersions(side => toRecording(change[side])),
       logs: directionOf(change),
+      ...(danger && { danger }),
       ...(detail && { detail }),
       ...(isTemplate && { dependsOn: [FILLED_IN.on] }),
       causes: changes.causes([first, ...others, ...settings]),

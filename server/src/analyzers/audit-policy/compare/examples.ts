@@ -7,7 +7,7 @@ import { apiGroupMatches, isUrlRule, resourcePatternMatches } from '../evaluate/
 import type { AuditPolicy, AuditRule } from '../model.ts'
 import { boxMatchesPart, buildMatchBoxes, type MatchBox } from './boxes.ts'
 import { createCommonRequestSpace } from './common-requests.ts'
-import { type RequestSpace, visitDistinctRequests } from './distinct-requests.ts'
+import { type RequestSpace, type RequestVisitor, visitDistinctRequests } from './distinct-requests.ts'
 import type { OwnNames } from './own-names.ts'
 
 /** One request for each rule that certainly decides one. */
@@ -66,18 +66,34 @@ export function findActionExamples(
 ): Examples {
   const rules = policy.incomplete ? [] : policy.rules.filter(rule => mayMatchTarget(rule, action, version))
   const last = rules.findLastIndex(rule => asked.has(rule))
+  const space = createActionSpace(action, version)
+  return findExamples(buildActionBoxes(rules.slice(0, last + 1), space, version), space, asked)
+}
+
+/** Visits the requests of authenticated users for one action that the lists of rules distinguish. False if there are too many. */
+export function visitActionRequests(
+  ruleLists: readonly (readonly AuditRule[])[],
+  action: Action,
+  version: Minor,
+  visitor: RequestVisitor,
+): boolean {
+  const space = createActionSpace(action, version)
+  const boxes = ruleLists.map(rules => buildActionBoxes(rules, space, version))
+  return visitDistinctRequests(boxes, space, visitor)
+}
+
+function createActionSpace(action: Action, version: Minor): RequestSpace {
   const common = createCommonRequestSpace('resource', version)
-  const start = { ...common.start, ...action }
-  const space: RequestSpace = {
+  return {
     ...common,
-    start,
+    start: { ...common.start, ...action },
     parts: ['user', 'groups', 'namespace', 'name'],
     contains: (part, request) => request.user !== ANONYMOUS && common.contains(part, request),
   }
-  const boxes = buildMatchBoxes(rules.slice(0, last + 1), 'resource', version)
-  const ofAction = boxes.filter(box => ACTION.every(part => boxMatchesPart(box, part, start)))
-  return findExamples(ofAction, space, asked)
 }
+
+const buildActionBoxes = (rules: readonly AuditRule[], { start }: RequestSpace, version: Minor): MatchBox[] =>
+  buildMatchBoxes(rules, 'resource', version).filter(box => ACTION.every(part => boxMatchesPart(box, part, start)))
 
 /** This runs after each key press, and most rules are about other resources. They need no boxes. */
 function mayMatchTarget(rule: AuditRule, { apiGroup, resource, subresource }: Action, version: Minor): boolean {

@@ -16,7 +16,8 @@ export interface RecordedOperation {
   outcome: RuleOutcome
 }
 
-const allRequests = once(() =>
+/** Each typical or equivalent request, with its operation. */
+export const listOperationRequests = once(() =>
   listAuditOperations().flatMap(operation =>
     listEquivalentRequests(operation).map(request => ({ operation, request })),
   ),
@@ -25,7 +26,11 @@ const allRequests = once(() =>
 /** What the policy records of each request of the operations. */
 function recordedOperations(policy: AuditPolicy, version: Minor): RecordedOperation[] {
   const evaluate = compileAuditRules(policy, version)
-  return allRequests().map(({ operation, request }) => ({ operation, request, outcome: evaluate(request.request) }))
+  return listOperationRequests().map(({ operation, request }) => ({
+    operation,
+    request,
+    outcome: evaluate(request.request),
+  }))
 }
 
 const isCatchAll = (rule: AuditRule): boolean => CONDITIONS.every(({ name }) => rule[name].length === 0)

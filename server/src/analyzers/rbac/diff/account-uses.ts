@@ -157,6 +157,8 @@ export function findAccountGaps(
       mayBeInGap(after.context.cluster, ['RoleBinding', 'ClusterRoleBinding'], use.namespace)
     if (isInFiles && !hasGap) return []
     const reason = `what ${formatKindAndName(use.object)} can do as ServiceAccount ${displayText(use.account)}, which may have bindings outside of these files`
-    return [{ reason, cause: changes.causes([suspect])[0] }]
+    // Dropping serviceAccountName is a usual way to give up permissions, and "default" rarely has any.
+    const passes = use.account === 'default' && { passesDanger: true as const }
+    return [{ reason, cause: changes.causes([suspect])[0], ...passes }]
   })
 }

@@ -22,12 +22,8 @@ import { type BucketGrant, bucketsOfPermission } from './buckets.ts'
 import { type Budget, STEPS } from './budget.ts'
 import { describeHoldingGaps, type Holding, indexHoldingsByNamespace, rulesOfHoldings } from './holdings.ts'
 import { joinGrantedRules } from './join-rules.ts'
-import {
-  describeDanger,
-  describeDangerOfHolder,
-  findUncoveredPermissions,
-  listAllowedNames,
-} from './single-permissions.ts'
+import { describeNewDanger, serializeHolderTraits } from './new-dangers.ts'
+import { findUncoveredPermissions, listAllowedNames } from './single-permissions.ts'
 import { hasAllEntries, serializeBindingUnknowns, serializeRuleUnknowns } from './unknown-values.ts'
 
 /** What one holder has in one version. */
@@ -145,7 +141,7 @@ function partsOf(
   const heldRules = rulesOfHoldings(holder.holdings)
   if (!budget.spend(rules.other.length + rules.leftOut.length + heldRules.length, place)) return []
   const key = JSON.stringify([
-    [holder.version, numberOf(effective.rule), namespace, describeDangerOfHolder(holding.holder)?.text],
+    [holder.version, numberOf(effective.rule), namespace, serializeHolderTraits(holding.holder, effective.rule)],
     [rules.other.map(numberOf), rules.leftOut.map(roleRuleKey), heldRules.filter(canImpersonate).map(numberOf)],
   ])
   const steps = countPermissions(effective.rule) * (STEPS.breakDown + rules.other.length + rules.leftOut.length)
@@ -176,12 +172,13 @@ function listCoveringRules(others: readonly Holding[], effective: EffectiveRule,
 function breakDown(
   policyRule: PolicyRule,
   rules: Record<'other' | 'leftOut', readonly PolicyRule[]>,
-  { namespace, holder: name }: Holding,
+  { namespace, holder }: Holding,
   { version, holdings, index }: Holder,
 ): Permission[] {
+  const recipient = { holder, namespace, index, earlierRules: rules.other, heldRules: () => rulesOfHoldings(holdings) }
   return findUncoveredPermissions(policyRule, namespace, [...rules.other, ...rules.leftOut]).map(rule =>
     version === 'after'
-      ? { rule, danger: describeDanger(rule, namespace, () => rulesOfHoldings(holdings), index, name) }
+      ? { rule, danger: describeNewDanger(rule, recipient) }
       : { rule, keptFor: listAllowedNames(rules.other, rule) },
   )
 }

@@ -43,6 +43,7 @@ import {
   subjectOfHolder,
 } from './holdings.ts'
 import { joinGrantedRules } from './join-rules.ts'
+import { describeNewDanger } from './new-dangers.ts'
 import { groupOutsideHoldings } from './outside-aggregation.ts'
 import { toSingleRule } from './single-permissions.ts'
 import { noteUnboundRoles } from './unbound-roles.ts'
@@ -144,19 +145,27 @@ function changesOfSwitch({ use, suspect }: NewAccountUse, accounts: Versions<str
 }
 
 /**
- * A further workload or a token Secret gains the dangerous permissions that its account already had. Those that the
- * account gains are listed for the account.
+ * A further workload or a token Secret gains the dangers that its account already had. New dangers of the
+ * account are listed for the account.
  */
 function gainsOfFurtherUse({ use, suspect }: NewAccountUse, comparison: Comparison): Entry[] {
   const { before, after } = mapVersions(version => holderIn(version, holderOfAccount(use), comparison))
   const earlierIn = indexHoldingsByNamespace(before.holdings)
   const dangerous = listGrantedParts({ ...after, directHoldings: after.holdings }, [], comparison).filter(
-    ({ danger }) => danger !== undefined,
+    ({ danger }) => danger !== undefined && !danger.isForAllUsers,
   )
   const steps = dangerous.length * (STEPS.breakDown + rulesOfHoldings(before.holdings).length)
   if (!comparison.budget.spend(steps, () => suspect)) return []
-  const parts = dangerous.filter(part => isPartGranted(part, earlierIn(part.holding.namespace)))
+  const parts = dangerous.filter(part => hadDanger(part, earlierIn(part.holding.namespace), after))
   return toEntries(parts, 'after', comparison.changes, [suspect])
+}
+
+/** Whether the earlier holdings grant a dangerous part, or another permission with the same effect. */
+function hadDanger(part: HeldPart, earlier: readonly Holding[], { index, holdings }: Holder): boolean {
+  if (isPartGranted(part, earlier)) return true
+  if (part.danger?.isUnknown) return false
+  const rules = { earlierRules: rulesOfHoldings(earlier), heldRules: () => rulesOfHoldings(holdings) }
+  return describeNewDanger(part.rule, { ...part.holding, ...rules, index }) === undefined
 }
 
 function holderIn(version: Version, name: string, { indexes, holdings, names }: Comparison): Holder {

@@ -12,7 +12,13 @@ import { roleRuleAllows } from '../evaluate/match.ts'
 import { findNamespacedVerbs, isClusterScopedItem } from '../lint/cluster-scoped.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { EVERYBODY } from '../lint/escalating-grants.ts'
-import { canBecomeEscalation, canGrantEscalation, findEscalations, matchEscalationTable } from '../lint/escalations.ts'
+import {
+  canGrantEscalation,
+  type Escalation,
+  findEscalations,
+  findPossibleEscalations,
+  matchEscalationTable,
+} from '../lint/escalations.ts'
 import { createNameLimiter } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -72,14 +78,23 @@ export function describeDanger(
   holder = '',
 ): Danger | undefined {
   const rule = toPolicyRule(single)
+  const [escalation] = listRuleEscalations(rule, namespace, held, index)
+  if (escalation) return { text: escalation.what }
+  const mayEscalate = findPossibleEscalations(rule, namespace).length > 0 || bindsUnknownRole(rule, namespace, index)
+  return describeDangerOfHolder(holder) ?? (mayEscalate ? UNKNOWN_DANGER : undefined)
+}
+
+/** The escalations that a rule grants in a namespace, the strongest first. `held`: all rules of its holder. */
+export function listRuleEscalations(
+  rule: PolicyRule,
+  namespace: string,
+  held: () => readonly PolicyRule[],
+  index: RbacIndex,
+): Escalation[] {
   const needsOthers = matchEscalationTable(rule).some(({ escalation }) => escalation.needs)
-  const escalatingPermission = findEscalations([rule, ...(needsOthers ? held() : [])], createNameLimiter(index)).find(
-    permission => permission.rule === rule && canGrantEscalation(namespace, permission.escalation),
-  )
-  if (escalatingPermission) return { text: escalatingPermission.escalation.what }
-  const dangerOfHolder = describeDangerOfHolder(holder)
-  const mayEscalate = canBecomeEscalation(rule, namespace) || bindsUnknownRole(rule, namespace, index)
-  return dangerOfHolder ?? (mayEscalate ? UNKNOWN_DANGER : undefined)
+  return findEscalations([rule, ...(needsOthers ? held() : [])], createNameLimiter(index))
+    .filter(permission => permission.rule === rule && canGrantEscalation(namespace, permission.escalation))
+    .map(({ escalation }) => escalation)
 }
 
 /** The danger of every permission of a holder that is anonymous, or that a template can make anonymous. */
@@ -90,7 +105,7 @@ export function describeDangerOfHolder(holder: string): Danger | undefined {
 }
 
 /** Whether a rule allows "bind" on a role by name, and the rules of that role are not all known. */
-const bindsUnknownRole = (rule: PolicyRule, namespace: string, index: RbacIndex): boolean =>
+export const bindsUnknownRole = (rule: PolicyRule, namespace: string, index: RbacIndex): boolean =>
   matchEscalationTable(rule).some(
     ({ escalation: { target: kind } }) =>
       (kind === 'Role' || kind === 'ClusterRole') &&

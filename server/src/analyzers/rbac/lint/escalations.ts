@@ -17,8 +17,14 @@ export interface Escalation {
   verbs: readonly string[]
   /** A rule limited by resourceNames does not count, except with these names, which hardly limit it. */
   names?: readonly string[]
-  /** resourceNames do not limit these verbs: one role can get any permission, and one workload any account. */
+  /** resourceNames do not limit these verbs: one role can get any permission, one workload any account, and one pod can have a strong account. */
   verbsDespiteNames?: readonly string[]
+  /** With resourceNames, it reaches only the accounts of the named objects, so `diff` counts another name as a new danger. */
+  isPerObject?: boolean
+  /** The danger is the content of the objects, so listing them reveals more than reading one by name. */
+  readsObjects?: boolean
+  /** An id for rows that have the same effect, but not the same `what`. `diff` counts one effect as one danger. */
+  effect?: string
   /** What resourceNames refer to: a User, Group, ServiceAccount, Role or ClusterRole. A strong one does not limit the rule. */
   target?: string
   /** It only works together with the same verb on one of these resources. */
@@ -88,17 +94,17 @@ function applyResourceNames(permission: Escalating, limit: LimitToName | undefin
   return names.flatMap(name => limit?.(row, name) ?? []).map(escalation => ({ ...permission, escalation }))
 }
 
-/** Whether some values for the placeholders of a rule make it an escalation in this namespace. */
-export function canBecomeEscalation(rule: PolicyRule, namespace: string): boolean {
+/** The escalations that some values for the placeholders of a rule give it in this namespace. */
+export function findPossibleEscalations(rule: PolicyRule, namespace: string): Escalation[] {
   const { verbs, apiGroups, resources, resourceNames } = rule
-  if (![verbs, apiGroups, resources, resourceNames].flat().some(hasPlaceholder)) return false
+  if (![verbs, apiGroups, resources, resourceNames].flat().some(hasPlaceholder)) return []
   const canMatch = (entries: readonly string[], wanted: readonly string[]) =>
     entries.some(entry => ['*', ...wanted].some(text => canBecomeText(entry, text)))
   const escalatingVerbs = (row: Escalation) => {
     const isDecidedByName = row.target !== undefined || row.names !== undefined
     return resourceNames.length === 0 || isDecidedByName ? row.verbs : row.verbsDespiteNames
   }
-  return ESCALATIONS.some(row => {
+  return ESCALATIONS.filter(row => {
     const rowVerbs = escalatingVerbs(row)
     const patterns = row.resources.flatMap(resource => patternsForResource(resource))
     const isMatch = rowVerbs && canMatch(verbs, rowVerbs) && canMatch(apiGroups, row.groups)

@@ -33,7 +33,7 @@ export default defineRule<RbacContext>()({
       ...ROWS,
     ].join('\n\n'),
     ignores:
-      'Rules limited by resourceNames, unless they name a role or an identity that has one of these permissions, in the files or in every cluster. Names do not limit escalate, or update and patch on a workload. Bindings for everyone and for the "default" service account are left to rbac/granted-to-everybody and rbac/default-service-account.',
+      'Rules limited by resourceNames, unless they name a role or an identity that has one of these permissions, in the files or in every cluster. Names do not limit escalate, pods/exec and pods/attach, or update and patch on a workload. Bindings for everyone and for the "default" service account are left to rbac/granted-to-everybody and rbac/default-service-account.',
     bad: example('pods', 'pods/exec', 'secrets'),
     good: example('pods', 'pods/log'),
   },

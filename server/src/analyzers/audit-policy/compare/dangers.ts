@@ -1,0 +1,86 @@
+/**
+ * The dangerous changes of an audit policy. Requests are compared, and not the findings of `audit/blind-spot` and
+ * `audit/credentials-logged`, because a rule that already has a finding can be widened.
+ */
+
+import { distinctBy } from '../../../base/distinct-by.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { findNamedScopes, listScopeRequests } from '../coverage/named-scopes.ts'
+import { listOperationRequests } from '../coverage/recorded.ts'
+import { auditRuleMatches } from '../evaluate/conditions.ts'
+import { isCertainLeak } from '../lint/credentials/credential-fixes.ts'
+import { findCredentialLeaks, findLeakedCredential } from '../lint/credentials/credential-leaks.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+import { changeOf, type OutcomeChange, type Policies, pairOf } from './changes.ts'
+import { visitActionRequests } from './examples.ts'
+
+export interface RatedChange extends OutcomeChange {
+  /** Follows the word "can". */
+  danger?: string
+}
+
+export const UNLOGGED_DANGER = 'do this without a trace in the audit log'
+
+/**
+ * Marks the dangerous changes, puts them first, and replaces their examples with requests that show the danger.
+ * `written` is the new policy without the rules that mask excepted requests. undefined if the search stopped at its limit.
+ */
+export function markAuditDangers(
+  changes: readonly OutcomeChange[],
+  policies: Policies,
+  written: AuditPolicy,
+  version: Minor,
+): RatedChange[] | undefined {
+  const leaks = findNewLeaks(policies, written, version)
+  if (!leaks) return undefined
+  return distinctBy([...findNewBlindSpots(changes, policies, version), ...leaks, ...changes], pairOf)
+}
+
+const isNoLongerLogged = ({ before, after }: OutcomeChange): boolean =>
+  Boolean(before.events?.length) && !after.events?.length
+
+/** The requests of `audit/blind-spot` that had an event and now have none. */
+function findNewBlindSpots(changes: readonly OutcomeChange[], policies: Policies, version: Minor): RatedChange[] {
+  const droppingRules = new Set(changes.filter(isNoLongerLogged).flatMap(({ rules: [, rule] }) => rule ?? []))
+  const scopes = findNamedScopes([...droppingRules].flatMap(splitByName))
+  const compare = (request: RequestAttributes) => {
+    const rules = policies.map(policy => policy.rules.find(rule => auditRuleMatches(rule, request, version)))
+    return changeOf(policies, request, rules) ?? []
+  }
+  return [...listOperationRequests(), ...scopes.flatMap(listScopeRequests)]
+    .filter(({ operation }) => operation.isBlindSpot)
+    .flatMap(({ request }) => compare(request.request))
+    .filter(isNoLongerLogged)
+    .map(change => ({ ...change, danger: UNLOGGED_DANGER }))
+}
+
+/** One copy of the rule for each name that it lists. A scope has only one name of each list, but any name can be the new one. */
+const splitByName = (rule: AuditRule): AuditRule[] =>
+  (['users', 'userGroups', 'namespaces'] as const).flatMap(list =>
+    rule[list].map(name => ({ ...rule, [list]: [name] })),
+  )
+
+/** The requests whose events now contain a credential and did not before. */
+function findNewLeaks(policies: Policies, written: AuditPolicy, version: Minor): RatedChange[] | undefined {
+  const { leaks, isComplete } = findCredentialLeaks(written, version)
+  if (!isComplete) return undefined
+  const newLeaks: RatedChange[] = []
+  for (const [credential, ofCredential] of groupBy(leaks.flat().filter(isCertainLeak), leak => leak.credential)) {
+    const { group, resource, subresource, inRequest, inResponse, what } = credential
+    const leakingRules = new Set(ofCredential.map(({ rule }) => rule))
+    const visit = (request: RequestAttributes, rules: OutcomeChange['rules']) => {
+      const change = changeOf(policies, request, rules)
+      if (change && findLeakedCredential(request, change.after) && !findLeakedCredential(request, change.before))
+        newLeaks.push({ ...change, danger: `reveal ${what} to everyone who reads the audit log` })
+    }
+    for (const verb of new Set([...inRequest, ...inResponse])) {
+      const action = { apiGroup: group, resource, subresource, verb }
+      const ruleLists = policies.map(({ rules }) => rules)
+      if (!visitActionRequests(ruleLists, action, version, { isWanted: rule => leakingRules.has(rule), visit }))
+        return undefined
+    }
+  }
+  return newLeaks
+}

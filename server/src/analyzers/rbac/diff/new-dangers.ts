@@ -1,0 +1,129 @@
+/** Decides whether a gained permission lets its holder do something dangerous that it could not do before. */
+
+import type { GrantedRule } from '../../../api/request.ts'
+import { isBuiltInGroup, resourcesNamed } from '../../../kubernetes/resources.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { withoutSubresource } from '../../access-lists/access-lists.ts'
+import { type Danger, UNKNOWN_DANGER } from '../../granted-rule.ts'
+import { roleRuleCovers } from '../lint/covers.ts'
+import { EVERYBODY } from '../lint/escalating-grants.ts'
+import { canGrantEscalation, type Escalation, findEscalations, findPossibleEscalations } from '../lint/escalations.ts'
+import { createNameLimiter } from '../lint/strong-targets.ts'
+import { type PolicyRule, toPolicyRule } from '../model.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { holderOfAccount } from './account-uses.ts'
+import { type Holding, subjectOfHolder } from './holdings.ts'
+import { bindsUnknownRole, describeDangerOfHolder, listRuleEscalations } from './single-permissions.ts'
+
+/** Who gains a permission, and where. */
+export interface Recipient extends Pick<Holding, 'holder' | 'namespace'> {
+  /** Its rules in this namespace before the change. */
+  earlierRules: readonly PolicyRule[]
+  /** All its rules after the change. */
+  heldRules(): readonly PolicyRule[]
+  index: RbacIndex
+}
+
+const ALL_USERS_DANGER: Danger = { text: 'do this with the token of any pod', isForAllUsers: true }
+
+/** What deleting these resources in the whole cluster destroys, after "can". */
+const DELETIONS = [
+  { resource: 'namespaces', text: 'delete any namespace with everything in it' },
+  { resource: 'nodes', text: 'remove any node from the cluster' },
+  { resource: 'persistentvolumeclaims', text: 'delete the volumes of all namespaces' },
+].map(({ resource, text }) => ({
+  text,
+  permissions: ['delete', 'deletecollection'].map(verb =>
+    toPolicyRule({ apiGroups: [''], resources: [resource], verbs: [verb] }),
+  ),
+}))
+
+/** The strongest danger of a gained permission that is new for the recipient. */
+export function describeNewDanger(permission: GrantedRule, recipient: Recipient): Danger | undefined {
+  const rule = toPolicyRule(permission)
+  return (
+    describeNewEscalation(rule, recipient) ??
+    describeNewDeletion(rule, recipient) ??
+    describeGrantToAllUsers(rule, recipient) ??
+    describeDangerOfHolder(recipient.holder) ??
+    describeUnknownEscalation(rule, recipient)
+  )
+}
+
+/** A cache key with all that `describeNewDanger` reads of the holder. Most holders of a rule have the same key. */
+export function serializeHolderTraits(holder: string, { resourceNames }: PolicyRule): string {
+  const isNamedByRule = resourceNames.includes(subjectOfHolder(holder).name)
+  return isNamedByRule || EVERYBODY.has(holder) ? holder : (describeDangerOfHolder(holder)?.text ?? '')
+}
+
+function describeNewEscalation(rule: PolicyRule, recipient: Recipient): Danger | undefined {
+  const { namespace, heldRules, index } = recipient
+  const escalation = listRuleEscalations(rule, namespace, heldRules, index).find(
+    candidate => !isOwnAccount(candidate, recipient) && !hadEffect(candidate, rule, recipient),
+  )
+  return escalation && { text: escalation.what }
+}
+
+function describeUnknownEscalation(rule: PolicyRule, recipient: Recipient): Danger | undefined {
+  const { namespace, index } = recipient
+  const mayBeNew = findPossibleEscalations(rule, namespace).some(row => !hadEffect(row, rule, recipient))
+  return mayBeNew || bindsUnknownRole(rule, namespace, index) ? UNKNOWN_DANGER : undefined
+}
+
+/** Whether the escalation leads only to the holder itself. A ClusterRoleBinding reaches that name in every namespace. */
+function isOwnAccount({ account }: Escalation, { holder, namespace }: Recipient): boolean {
+  if (!account) return false
+  const reached = namespace === '' ? [...account.namespaces] : [namespace]
+  return reached.every(name => holderOfAccount({ namespace: name, account: account.name }) === holder)
+}
+
+const effectOf = ({ effect, what, target = '' }: Escalation): string => effect ?? `${what} ${target}`
+
+/** Whether an earlier rule had the effect that this escalation of `rule` has, for at least the same objects. */
+function hadEffect(escalation: Escalation, rule: PolicyRule, { earlierRules, namespace, index }: Recipient): boolean {
+  const needsListing = canListObjects(rule, escalation)
+  const candidates = earlierRules.filter(earlier => coversNames(earlier, rule, escalation))
+  const comparable = needsListing ? candidates.map(withOnlyListingVerbs) : candidates
+  return findEscalations(comparable, createNameLimiter(index)).some(
+    ({ escalation: earlier }) => effectOf(earlier) === effectOf(escalation) && canGrantEscalation(namespace, earlier),
+  )
+}
+
+/** A rule with resourceNames never covers one without. It covers other names only if any object has the whole effect. */
+function coversNames({ resourceNames: earlier }: PolicyRule, { resourceNames }: PolicyRule, row: Escalation): boolean {
+  if (earlier.length === 0) return true
+  if (resourceNames.length === 0) return false
+  const isAnyNameEnough = row.verbsDespiteNames !== undefined && !row.isPerObject
+  return isAnyNameEnough || resourceNames.every(name => earlier.includes(name))
+}
+
+/** These verbs return objects whose names the caller does not know, so "get" does not cover them. */
+const isListingVerb = (verb: string): boolean => ['list', 'watch', 'deletecollection', '*'].includes(verb)
+
+const canListObjects = ({ verbs }: PolicyRule, row: Escalation): boolean =>
+  row.readsObjects === true && verbs.some(verb => isListingVerb(verb) || hasPlaceholder(verb))
+
+const withOnlyListingVerbs = (rule: PolicyRule): PolicyRule => ({ ...rule, verbs: rule.verbs.filter(isListingVerb) })
+
+function describeNewDeletion(rule: PolicyRule, { namespace, earlierRules }: Recipient): Danger | undefined {
+  if (namespace !== '') return undefined
+  const deletion = DELETIONS.find(({ permissions }) => {
+    const canDelete = (candidate: PolicyRule) => permissions.some(permission => roleRuleCovers(candidate, permission))
+    return canDelete(rule) && !earlierRules.some(canDelete)
+  })
+  return deletion && { text: deletion.text }
+}
+
+/** Custom resources and named objects are often meant for everyone. */
+function describeGrantToAllUsers(rule: PolicyRule, { holder }: Recipient): Danger | undefined {
+  const who = EVERYBODY.get(holder)
+  const isAllUsers = who === 'authenticated' || who === 'accounts'
+  return isAllUsers && rule.resourceNames.length === 0 && hasBuiltInResource(rule) ? ALL_USERS_DANGER : undefined
+}
+
+function hasBuiltInResource({ apiGroups, resources }: PolicyRule): boolean {
+  const isBuiltInName = (name: string) => name === '*' || resourcesNamed(name).length > 0
+  return apiGroups.some(group =>
+    group === '*' ? resources.map(withoutSubresource).some(isBuiltInName) : isBuiltInGroup(group),
+  )
+}
