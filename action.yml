@@ -17,7 +17,7 @@ inputs:
     description: A file to which the problems are also written, for code scanning.
     default: ""
   diff:
-    description: The paths and options for "whichrule diff", such as "--fail-on danger .". Without --baseline, it compares a pull request with its base. The result goes to the job summary.
+    description: The paths and options for "whichrule diff", such as "--fail-on danger .". Without --baseline, it compares a pull request with its base. The result goes to the job summary. Adding the label whichrule-accepted to the pull request accepts the result for that commit.
     default: ""
   download:
     description: The paths and options for "whichrule download", such as ".". It runs first, and contacts the servers that the files name.
@@ -87,8 +87,21 @@ runs:
       shell: bash
       env:
         ARGS: ${{ inputs.diff }}
+        EVENT_ACTION: ${{ github.event.action }}
+        LABEL: ${{ github.event.label.name }}
+        SENDER_TYPE: ${{ github.event.sender.type }}
+        TIP: ${{ github.event.pull_request.head.sha }}
       run: |
         set -o noglob
+        # Only the event that adds the label counts, because the label itself stays after a push.
+        # A bot does not count, because the files of a pull request can make it add labels.
+        is_accepted() {
+          [[ $EVENT_ACTION = labeled && $LABEL = whichrule-accepted && $SENDER_TYPE = User && -n $TIP ]] || return 1
+          # The checkout must be the labeled commit, or GitHub's merge of it. A branch can have moved since the event.
+          head=$(git rev-parse HEAD) || return 1
+          parents=($(git cat-file commit HEAD | sed -n '1,/^$/s/^parent //p'))
+          [[ $head = "$TIP" || ($head = "$GITHUB_SHA" && ${parents[1]} = "$TIP") ]]
+        }
         baseline=$(cat "$RUNNER_TEMP/whichrule/baseline")
         if [[ -z $baseline && $ARGS != *--baseline* ]]; then
           echo '::notice::Whichrule skips the diff, because this is not a pull request and there is no --baseline.'
@@ -99,8 +112,18 @@ runs:
         "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" diff $baseline $ARGS --format markdown > "$report" || status=$?
         cat "$report" >> "$GITHUB_STEP_SUMMARY"
         # Node also ends with status 1 if it cannot start the program, but then there is no report.
-        if [[ $status = 1 && -s $report && $ARGS != *--fail-on* ]]; then exit 0; fi
-        exit $status
+        if [[ $status != 1 || ! -s $report ]]; then exit $status; fi
+        if [[ $ARGS != *--fail-on* ]]; then exit 0; fi
+        cat "$report"
+        if is_accepted; then
+          printf '\nAccepted for commit %s with the label `whichrule-accepted`.\n' "$TIP" | tee -a "$GITHUB_STEP_SUMMARY"
+          exit 0
+        fi
+        if [[ -n $TIP ]]; then
+          printf '\nTo accept commit %s, a maintainer adds the label `whichrule-accepted`, or removes it and adds it again. %s\n' \
+            "$TIP" 'The workflow must run for the type `labeled`.' | tee -a "$GITHUB_STEP_SUMMARY"
+        fi
+        exit 1
     # It runs last, because the file that it replaces can be one that the other steps have to read.
     - if: ${{ !cancelled() && inputs.sarif != '' }}
       shell: bash

@@ -22,10 +22,15 @@ interface Action {
 
 type Inputs = Record<string, string>
 
-/** The commits that the event of a pull request names. */
+/** The event of a pull request. */
 export interface PullRequest {
   base: string
   head: string
+  /** GITHUB_SHA, which is GitHub's merge of the head into the base. */
+  merge?: string
+  action?: string
+  label?: string
+  senderType?: string
 }
 
 export interface Job {
@@ -91,9 +96,17 @@ function isSkipped(step: Step, inputs: Inputs, job: Job): boolean {
   return step.if.endsWith(` != '${value}' }}`)
 }
 
+const EVENT_FIELDS: Record<string, keyof PullRequest> = {
+  'pull_request.base.sha': 'base',
+  'pull_request.head.sha': 'head',
+  action: 'action',
+  'label.name': 'label',
+  'sender.type': 'senderType',
+}
+
 function evaluate(expression: string, inputs: Inputs, pullRequest: PullRequest | undefined): string {
-  const commit = /^\$\{\{ github\.event\.pull_request\.(base|head)\.sha /.exec(expression)?.[1]
-  if (commit === 'base' || commit === 'head') return pullRequest?.[commit] ?? ''
+  const field = EVENT_FIELDS[/^\$\{\{ github\.event\.(\S+) /.exec(expression)?.[1] ?? '']
+  if (field) return pullRequest?.[field] ?? ''
   return readInput(expression, /^\$\{\{ inputs\.([\w-]+) \}\}$/, inputs)
 }
 
@@ -107,6 +120,7 @@ function environmentOf(step: Step, inputs: Inputs, checkout: string, pullRequest
     ...process.env,
     ...ENVIRONMENT,
     FORCE_COLOR: '0',
+    GITHUB_SHA: pullRequest?.merge ?? '',
     GITHUB_WORKSPACE: checkout,
     GITHUB_STEP_SUMMARY: resolve(checkout, SUMMARY),
     RUNNER_TEMP: resolve(checkout, RUNNER_TEMP),

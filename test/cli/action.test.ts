@@ -1,7 +1,11 @@
 /** The steps of action.yml, also on a hostile pull request. installed.test.ts runs the step that installs the package. */
 import assert from 'node:assert/strict'
-import { lstatSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
+import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { test } from 'vitest'
+import { parse } from 'yaml'
+import { root } from '../../scripts/paths.ts'
+import { packageChart } from '../chart-archive.ts'
+import { helmRelease } from '../remote-manifests.ts'
 import { COMMAND_STEPS, createRunner, type PullRequest, RUNNER_TEMP, type Runner, SUMMARY } from './action-runner.ts'
 import { FIXED, POLICY } from './workspace.ts'
 
@@ -105,9 +109,113 @@ test('The action downloads for both versions first, and skips the diff without a
   const baseline = `--baseline=git:${pullRequest.base}`
   assert.equal(
     runner.run(COMMAND_STEPS, inputs, pullRequest).log,
-    `download ${baseline} deploy\ncheck . --format github\ndiff ${baseline} deploy --format markdown\n`,
+    `download ${baseline} deploy\ncheck --fail-on error . --format github\ndiff ${baseline} deploy --format markdown\n`,
   )
   assert.match(runner.run(COMMAND_STEPS, inputs).log, /^download deploy\ncheck .*\n::notice::.*skips the diff.*\n$/)
+})
+
+const RECIPE = parse(/```yaml\n(.*?)```/s.exec(readFileSync(`${root}/docs/ci.md`, 'utf8'))?.[1] ?? '')
+const [CHECKOUT, CACHE, WHICHRULE] = RECIPE.jobs.policies.steps
+
+const ADMIN_BINDING = `apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: { name: admin }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
+subjects: [{ apiGroup: rbac.authorization.k8s.io, kind: User, name: mallory }]
+`
+
+const ACCEPTANCE = { action: 'labeled', label: 'whichrule-accepted', senderType: 'User' }
+
+/** Creates a pull request, and checks out its merge like the recipe. The checkout then cannot fetch. */
+function openPullRequest(runner: Runner, files: Record<string, string>, baseFiles: Record<string, string> = {}) {
+  rmSync(runner.path('policy.yaml'))
+  for (const [name, text] of Object.entries(baseFiles)) runner.write(`../origin/${name}`, text)
+  for (const [name, text] of Object.entries(files)) runner.write(`../change/${name}`, text)
+  const run = `(git init -q -b main ../origin; cd ../origin
+git add -A; git commit -q --allow-empty -m base
+git checkout -qb branch; cp -R ../change/. .; git add -Af; git commit -qm change
+git checkout -qb merge main; git merge -q --no-ff --no-edit branch
+git rev-parse main branch merge)
+git init -q; git fetch -q --depth=${CHECKOUT.with['fetch-depth']} "file://$PWD/../origin" merge; git checkout -q FETCH_HEAD`
+  const [base = '', head = '', merge = ''] = runScript(runner, run).split('\n')
+  return { base, head, merge, action: 'opened', senderType: 'User' }
+}
+
+function runScript(runner: Runner, run: string): string {
+  const { statuses, log } = runner.run([{ env: {}, run }], {})
+  assert.deepEqual(statuses, [0], log)
+  return log.trim()
+}
+
+const runRecipe = (runner: Runner, event: PullRequest) => runner.run(COMMAND_STEPS, WHICHRULE.with, event)
+
+/** Copies the archive of the requested version from the folder of this script. */
+const HELM = `#!/bin/sh
+for arg; do case $arg in --destination=*) to=\${arg#*=};; --version=*) version=\${arg#*=};; esac; done
+[ "$1" = pull ] && cp "$(dirname "$0")/$version.tgz" "$to"
+`
+
+test('The first recipe downloads and caches a chart, reports its danger, and passes with the label', () => {
+  const environment = 'unset WHICHRULE_CACHE XDG_CACHE_HOME; export HOME="$RUNNER_TEMP" PATH="$RUNNER_TEMP/bin:$PATH"'
+  const runner = prepareRunner(LAUNCHER.replace('exec', `${environment}\nexec`))
+  runner.write(`${RUNNER_TEMP}/bin/helm`, HELM, 0o755)
+  for (const [version, template] of Object.entries({ '1.0.0': '', '2.0.0': ADMIN_BINDING }))
+    writeFileSync(runner.path(`${RUNNER_TEMP}/bin/${version}.tgz`), packageChart('web', version, template))
+  const release = (version: string) => ({ 'web.yaml': helmRelease('https://charts.example.com', 'web', version) })
+  const event = openPullRequest(runner, release('2.0.0'), release('1.0.0'))
+  const { statuses, log } = runRecipe(runner, event)
+  assert.deepEqual(statuses, [0, 0, 0, 1], log)
+  for (const text of [log, runner.read(SUMMARY)]) assert.match(text, /mallory.*adds the label `whichrule-accepted`/s)
+  assert.equal(readdirSync(runner.path(`${CACHE.with.path.replace('~', RUNNER_TEMP)}/downloads`)).length, 2)
+
+  rmSync(runner.path(`${RUNNER_TEMP}/bin/2.0.0.tgz`))
+  assert(RECIPE.on.pull_request.types.includes(ACCEPTANCE.action))
+  assert.deepEqual(runRecipe(runner, { ...event, ...ACCEPTANCE }).statuses, [0, 0, 0, 0])
+  assert(runner.read(SUMMARY).includes(`Accepted for commit ${event.head}`))
+})
+
+test('The action only accepts the labeled commit', () => {
+  const runner = prepareRunner('#!/bin/sh\n[ "$1" != diff ] || { echo report; exit 1; }\n')
+  const event = { ...openPullRequest(runner, { 'a.yaml': '' }), ...ACCEPTANCE }
+  const statusFor = (change: Partial<PullRequest>) => runRecipe(runner, { ...event, ...change }).statuses.at(-1)
+  assert.equal(statusFor({}), 0)
+  for (const action of ['opened', 'synchronize', 'reopened', 'unlabeled'])
+    assert.equal(statusFor({ action }), 1, action)
+  for (const label of ['', 'bug', '*', '$(touch ran)"; touch ran; "']) assert.equal(statusFor({ label }), 1, label)
+  assert(!existsSync(runner.path('ran')))
+  assert.equal(statusFor({ senderType: 'Bot' }), 1)
+
+  // A workflow that checks out the branch gets its newest commit, also in a rerun. That commit can imitate the merge.
+  runScript(runner, `git remote add origin "file://$PWD/../origin"; git checkout -q ${event.head}`)
+  assert.equal(statusFor({}), 0)
+  for (const parents of [`-p ${event.head}`, `-p ${event.base} -p ${event.head}`]) {
+    const later = runScript(runner, `git commit-tree ${parents} -m later HEAD^{tree}`)
+    runScript(runner, `git checkout -q ${later}`)
+    assert.equal(statusFor({}), 1, parents)
+  }
+})
+
+test.each([
+  ['echo report; exit 2', 2],
+  ['exit 1', 1],
+])('The label never accepts an error: %s', (script, status) => {
+  const runner = prepareRunner(`#!/bin/sh\n[ "$1" != diff ] || { ${script}; }\n`)
+  const event = openPullRequest(runner, { 'a.yaml': '' })
+  assert.deepEqual(runRecipe(runner, { ...event, ...ACCEPTANCE }).statuses, [0, 0, 0, status])
+})
+
+test.each([
+  ['.whichrule.yaml', 'ignore: [deploy]\n'],
+  ['deploy/.whichrule.yaml', 'ignore: [admin.yaml]\n'],
+  ['.gitignore', 'deploy\n'],
+  ['.gitattributes', '*.yaml export-ignore -diff\n'],
+  ['deploy/admin.yaml', `# whichrule-disable\n${ADMIN_BINDING}`],
+])('A pull request cannot silence the first recipe with %s', (name, text) => {
+  const runner = prepareRunner()
+  const event = openPullRequest(runner, { 'deploy/admin.yaml': ADMIN_BINDING, [name]: text })
+  const { statuses, log } = runRecipe(runner, event)
+  assert.equal(statuses.at(-1), 1, log)
+  assert.match(runner.read(SUMMARY), /mallory/)
 })
 
 test('The action replaces a link at the SARIF path, and does not write through it', () => {
