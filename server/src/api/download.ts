@@ -16,7 +16,7 @@ export interface RemoteResources {
   url: string
 }
 
-/** A Git source of Flux or Argo CD at a revision that does not move. */
+/** A Git source of Flux or Argo CD at a tag or commit. */
 export interface RemoteRepository {
   type: 'git'
   /** As it is written: "https://github.com/example/app", "ssh://git@example.com/app.git", "git@example.com:app.git". */

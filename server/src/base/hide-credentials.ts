@@ -1,26 +1,36 @@
-/** What follows "://". A password can have spaces, so this goes on to an "@" if there is a colon without a port. */
-const AFTER_SCHEME = /(?<=:\/\/)(?:[^\s/:@[]*:(?!\d+(?![^\s/"',)]))[^@\n]{0,200}@)?(?:(?!:\/\/)\S)*/g
-
-/** A name with a dot, an IPv6 address or localhost, and then perhaps a port. */
-const HOST = /^(?:[\w-]+\.[\w.-]+|\[[\da-f:.]+\]|localhost)(?::\d+)?(?=[/?#]|$)/i
-
 /** Servers accept tokens under many names, so only the parameters that kustomize defines are shown. */
 const PARAMETER_VALUE = /([?&](?!(?:ref|version|timeout|submodules)=)[\w.-]+=)[^\s&"']+/g
 
-/** The text without what its URLs have for signing in. */
-export const hideCredentials = (text: string): string =>
-  text.replace(AFTER_SCHEME, withoutUser).replace(PARAMETER_VALUE, '$1***')
+/** The last "@", apart from that of an OCI digest, and the text before it. */
+const UP_TO_LAST_AT = /^.*@(?!sha256:)/s
+
+/** Text without a colon has no password. These are "cdn.example.com/app@" in a URL, and "git@" in an SSH address. */
+const WITHOUT_LOGIN = { url: /^[\w-]+\.[\w.-]+\/[^:]*$/, other: /^[^:]*$/ }
+
+/** A URL parser ends the host at these characters, so it would take the start of such a login for the host. */
+const END_OF_HOST = /[\s/\\?#]/
 
 /**
- * Removes the user and the password from a URL without its scheme. People do not encode passwords, so these can have any
- * character, and an "@" after a slash is ambiguous. What looks like a host stays, because it is the one that is contacted.
+ * Splits a text at its possible login, which is everything from the first "://" to the last "@". People do not encode
+ * passwords, so no character ends one earlier.
  */
-function withoutUser(address: string): string {
-  const rest = address.replace(/^[^/]*@/, '')
-  const end = rest.replace(/@sha256:.*/, '').lastIndexOf('@')
-  if (end < 0) return rest
-  const host = HOST.exec(rest)?.[0]
-  if (host === undefined) return `***${rest.slice(end)}`
-  const mayHavePassword = rest !== address || host.includes(':')
-  return mayHavePassword ? `${host}/***${rest.slice(end)}` : rest
+function splitAtLogin(text: string): { before: string; login: string; after: string } {
+  const head = UP_TO_LAST_AT.exec(text)?.[0] ?? ''
+  const before = /^.*?:\/\//s.exec(head)?.[0] ?? ''
+  const login = head.slice(before.length)
+  if (WITHOUT_LOGIN[before === '' ? 'other' : 'url'].test(login)) return { before: '', login: '', after: text }
+  return { before, login, after: text.slice(head.length) }
 }
+
+/** Tells whether a URL can be read both with a password and with an "@" in its path, such as "https://a:1/b@c". */
+export const hasAmbiguousLogin = (url: string): boolean => END_OF_HOST.test(splitAtLogin(url).login)
+
+/** Removes logins and tokens from an address or a message. "***" marks removed text that may be something else. */
+export function hideCredentials(text: string): string {
+  const { before, login, after } = splitAtLogin(text)
+  // The "@" can be in the value of a parameter, which then continues after it.
+  if (hideParameters(login) !== login) return `${hideParameters(before)}***`
+  return hideParameters(`${before}${END_OF_HOST.test(login) ? '***@' : ''}${after}`)
+}
+
+const hideParameters = (text: string): string => text.replace(PARAMETER_VALUE, '$1***')

@@ -2,8 +2,10 @@
 import assert from 'node:assert/strict'
 import { chmodSync, existsSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import fc from 'fast-check'
 import { test, vi } from 'vitest'
 import type { FindDownload, RemoteChart, RemoteSource } from '../../../server/src/api/download.ts'
+import { hideCredentials } from '../../../server/src/base/hide-credentials.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { cacheFolder, openCache } from '../../../server/src/cache.ts'
 import { openWorkspace } from '../../../server/src/index.ts'
@@ -146,11 +148,43 @@ test.each([
 test.each([
   ['https://cdn.example.com/parts@1.0/a.yaml', 'https://cdn.example.com/parts@1.0/a.yaml'],
   ['oci://registry:5000/web@sha256:ab', 'oci://registry:5000/web@sha256:ab'],
-  ['https://other.example:443/x@github.com/a', 'https://other.example:443/***@github.com/a'],
-  ['https://a:b@other.example/x@github.com/a', 'https://other.example/***@github.com/a'],
 ])('an "@" in a path does not hide the host: %s', (url, printed) => {
   assert.equal(formatRemoteSource({ type: 'resources', url }), printed)
 })
+
+test('an address whose host could be a password is not contacted', () => {
+  for (const login of ['other.example:443/x', 'a:b@other.example/x', 'other.example?x']) {
+    const url = `https://${login}@github.com/a`
+    assert.equal(formatRemoteSource({ type: 'resources', url }), 'https://***@github.com/a')
+    assert.throws(() => toSafeUrl(url), /ambiguous/)
+  }
+})
+
+test('no part of any password is printed, and only a printed host is contacted', () => {
+  const pieces = [...' \n/\\:@?#&="\',)[].%', '://', '?a=', '@sha256:', '4711', 'SECRET', 'SECRET.SECRET']
+  const passwords = fc.array(fc.constantFrom(...pieces), { maxLength: 8 }).map(parts => parts.join(''))
+  const starts = fc.constantFrom('https://', 'oci://', 'ssh://', 'git::https://')
+  const users = fc.constantFrom('', 'bot', 'first.last', 'localhost', 'me@example.com')
+  const ends = fc.constantFrom('', ':8443/a', '/a@1.0/b', '/a@sha256:ab', '/a?token=SECRET@SECRET')
+  const property = fc.property(starts, users, passwords, ends, (start, user, password, end) => {
+    const url = `${start}${user}:${password}@git.example.com${end}`
+    const source: RemoteSource = { type: 'resources', url }
+    const message = hideCredentials(`Get "https://example.com": cannot read '${url}': failed`)
+    const printed = formatRemoteSource(source)
+    assert.doesNotMatch([printed, titleOfSource(source), hostOfSource(source), message].join(), /SECRET|4711/i)
+    const contacted = findContactedHost(url)
+    assert.ok(contacted === undefined || printed.includes(contacted), contacted)
+  })
+  fc.assert(property, { numRuns: 5_000 })
+})
+
+function findContactedHost(url: string): string | undefined {
+  try {
+    return new URL(toSafeUrl(url)).hostname
+  } catch {
+    return undefined
+  }
+}
 
 test('reading the cache creates nothing, and an entry is read-only and changes the time of its folder', () => {
   const cache = useCache()
@@ -235,7 +269,8 @@ test('--update only gets what can change', () => {
     versions.filter(version => isMutableSource({ ...WEB, version })),
     ['', '1.x', '^1.0.0', 'latest'],
   )
-  assert.ok(!isMutableSource({ type: 'git', url: 'https://example.com/a', revision: 'v1' }))
+  assert.ok(isMutableSource({ type: 'git', url: 'https://example.com/a', revision: 'v1' }))
+  assert.ok(!isMutableSource({ type: 'git', url: 'https://example.com/a', revision: '0'.repeat(40) }))
   assert.ok(isMutableSource({ type: 'resources', url: 'github.com/a/b?ref=v1' }))
   assert.ok(!isMutableSource({ type: 'resources', url: `github.com/a/b?ref=${'0'.repeat(40)}` }))
 })

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, existsSync, readdirSync, symlinkSync } from 'node:fs'
+import { chmodSync, existsSync, readdirSync } from 'node:fs'
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
@@ -13,7 +13,8 @@ import { openDownloadCache } from '../../../server/src/node/download/cache.ts'
 import { type DownloadOptions, downloadRemoteSources } from '../../../server/src/node/download/download.ts'
 import { summarizeFailureReason } from '../../../server/src/node/download/failure-cause.ts'
 import { selectFilesForBuilds } from '../../../server/src/node/download/repository-files.ts'
-import { type Files, folderWith } from '../cli/in-process.ts'
+import { documents, grant } from '../../remote-manifests.ts'
+import { type Files, folderWith, runIn } from '../cli/in-process.ts'
 
 const AUTHOR = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com']
 
@@ -122,17 +123,101 @@ test('a chart at the root keeps all files, and the limits apply to what is kept'
   assert.throws(() => selectFilesForBuilds([fileAt('main.go')]), /no manifests or charts/)
 })
 
-test('no hook or filter runs, and links and submodules are left out', async () => {
+test('no hook or filter runs, and submodules are left out', async () => {
   const files = { 'a.yaml': 'a: 1\n', '.gitattributes': '* filter=trap\n' }
   const { folder, git, commit } = createRepository(files)
-  symlinkSync('/etc/passwd', join(folder, 'link.yaml'))
-  git(['add', '--all'])
   git(['update-index', '--add', '--cacheinfo', `160000,${'1'.repeat(40)},module`])
   commit('v2')
   const trap = createTrap()
   useGitConfiguration(`[core]\nhooksPath = ${trap.folder}\n[filter "trap"]\nsmudge = ${trap.program}\n`)
   assert.deepEqual((await download(await serve(folder), 'v2')).texts, files)
   assert.equal(trap.hasRun(), false)
+})
+
+/** Serves a repository whose tag "v2" adds these links and the submodule "module" to the files of "v1". */
+function serveWithLinks(files: Files, links: Record<string, string>): Promise<string> {
+  const { folder, git, commit } = createRepository(files)
+  const entries = Object.entries(links).map(
+    ([path, target]) => `120000 ${git(['hash-object', '-w', '--stdin'], target)}\t${path}\n`,
+  )
+  git(['update-index', '--index-info'], `${entries.join('')}160000 ${'1'.repeat(40)}\tmodule\n`)
+  commit('v2')
+  return serve(folder)
+}
+
+test('links to files and folders become copies, also in chains and loops', async () => {
+  const files = { 'lib/deep/a.yaml': 'a', 'lib/b.txt': 'b' }
+  const url = await serveWithLinks(files, {
+    'chain.yaml': 'file.yaml',
+    'file.yaml': './lib/b.txt',
+    folder: 'lib/deep/',
+    'parent.yaml': 'folder/../b.txt',
+    'lib/deep/self': '.',
+    loop: 'loop',
+    'notes.md': 'missing.md',
+  })
+  assert.deepEqual((await download(url, 'v2')).texts, {
+    ...{ 'chain.yaml': 'b', 'file.yaml': 'b', 'parent.yaml': 'b' },
+    ...{ 'lib/deep/a.yaml': 'a', 'lib/deep/self/a.yaml': 'a', 'folder/a.yaml': 'a', 'folder/self/a.yaml': 'a' },
+  })
+})
+
+const linksFor = (count: number, entry: (index: number) => [string, string]) =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => entry(index)))
+
+test.for<[Record<string, string>, RegExp]>([
+  [{ 'b.yaml': '/etc/passwd' }, /^The link b\.yaml .* out of the repository/],
+  [{ b: 'chart/../..' }, /out of the repository/],
+  [{ b: 'module/deploy' }, /out of the repository/],
+  [{ 'b.yaml': 'missing.yaml' }, /^The link b\.yaml .* no file/],
+  [{ 'b.yaml': 'c', c: 'b.yaml' }, /no file/],
+  [{ 'chart/templates': 'missing' }, /no file/],
+  [linksFor(41, index => [`link${index}`, `link${index + 1}`]), /more than 40 links/],
+  [linksFor(10, index => [`link${index}`, '.']), /more than 20,000 files/],
+])('a link that cannot be read fails the download: %#', async ([links, expected]) => {
+  const { texts, reason } = await download(await serveWithLinks({ 'chart/Chart.yaml': '' }, links), 'v2')
+  assert.equal(texts, undefined)
+  assert.match(reason, expected)
+})
+
+test.for([
+  { path: 'chart', target: '../../extra/grant.yaml', expected: /mallory/ },
+  { path: 'deploy/shop', target: '../../extra/grant.yaml', expected: /mallory/ },
+  { path: 'chart', target: '../../../grant.yaml', expected: /not compared/i },
+])('diff shows a new link in $path to $target', async ({ path, target, expected }) => {
+  const files = {
+    'chart/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+    'chart/templates/web.yaml': grant('web'),
+    'deploy/shop/web.yaml': grant('web'),
+    'extra/grant.yaml': grant('mallory'),
+  }
+  const repoURL = await serveWithLinks(files, { 'chart/templates/link.yaml': target, 'deploy/shop/link.yaml': target })
+  const application = (targetRevision: string) =>
+    documents({
+      apiVersion: 'argoproj.io/v1alpha1',
+      kind: 'Application',
+      metadata: { name: 'web', namespace: 'argocd' },
+      spec: { source: { repoURL, path, targetRevision }, destination: { name: 'in-cluster', namespace: 'shop' } },
+    })
+  const folder = folderWith({ 'old/app.yaml': application('v1'), 'new/app.yaml': application('v2') })
+  vi.stubEnv('WHICHRULE_CACHE', folderWith({}))
+  await runIn(folder, ['download', '--baseline', 'old', 'new'])
+  assert.match((await runIn(folder, ['diff', '--baseline', 'old', 'new'])).stdout, expected)
+})
+
+test('an update fetches a tag that has moved', async () => {
+  const { folder: repository, git, commit } = createRepository({ 'a.yaml': '', 'b.yaml': '' })
+  const source: RemoteRepository = { type: 'git', url: await serve(repository), revision: 'v1' }
+  const folder = folderWith({})
+  const countFiles = async (update: boolean) => {
+    await downloadRemoteSources({ folder, update, findMissing: async find => (find(source) ? [] : [source]) })
+    return openDownloadCache(folder)(source)?.files.length
+  }
+  assert.equal(await countFiles(false), 2)
+  git(['tag', '--delete', 'v1'])
+  git(['rm', 'b.yaml'])
+  commit('v1')
+  assert.deepEqual([await countFiles(false), await countFiles(true)], [2, 1])
 })
 
 test.for(['..', '.', '.Git'])('a repository cannot write outside its entry, with the folder %s', async name => {

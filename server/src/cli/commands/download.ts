@@ -34,7 +34,7 @@ import type { Terminal } from '../terminal.ts'
 
 const OPTIONS = {
   'dry-run': { description: 'List the addresses, and contact nothing.' },
-  update: { description: 'Download ranges of versions and URLs without a commit again.' },
+  update: { description: 'Download version ranges, Git tags and URLs without a commit again.' },
   baseline: {
     value: 'PATH|git:REV',
     isPath: true,

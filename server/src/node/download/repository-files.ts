@@ -16,22 +16,42 @@ export interface TreeFile {
   size: number
 }
 
-/** The modes of links and submodules do not start with 100. */
-const REGULAR_FILE = /^100\d{3} blob (\w+) +(\S+)\t(.*)$/s
+export interface TreeEntry extends TreeFile {
+  type: 'file' | 'link' | 'folder' | 'submodule'
+}
 
-/** Returns the regular files in the output of "git ls-tree -r -z --long". */
-export function parseTreeListing(listing: string): TreeFile[] {
+/** By the first digits of Git's mode. */
+const ENTRY_TYPES: Record<string, TreeEntry['type']> = { '10': 'file', '12': 'link', '04': 'folder', '16': 'submodule' }
+
+const ENTRY = /^(\d\d)\d{4} \w+ (\w+) +(\S+)\t(.*)$/s
+
+/** Parses the output of "git ls-tree -r -t -z --long". */
+export function parseTreeListing(listing: string): TreeEntry[] {
   return listing.split('\0').flatMap(line => {
-    const [, id, size, path] = REGULAR_FILE.exec(line) ?? []
-    return id === undefined || path === undefined ? [] : [{ path, id, size: Number(size) }]
+    const [, mode = '', id = '', size, path = ''] = ENTRY.exec(line) ?? []
+    const type = ENTRY_TYPES[mode]
+    return type === undefined ? [] : [{ type, path, id, size: Number(size) || 0 }]
   })
 }
 
-/** Returns the files that a build can read. It throws if they cannot be stored. */
-export function selectFilesForBuilds(files: readonly TreeFile[]): TreeFile[] {
+/** Returns the links, whose targets are then read. It throws if they are over the limits. */
+export function selectLinks(entries: readonly TreeEntry[]): TreeEntry[] {
+  const links = entries.filter(({ type }) => type === 'link')
+  validateAmount(links)
+  return links
+}
+
+/**
+ * Returns the files that a build can read. It throws if they cannot be stored, or if a manifest or a file of a chart is a
+ * broken link. The source then stays a gap, instead of looking complete.
+ */
+export function selectFilesForBuilds(files: readonly TreeFile[], brokenLinks: readonly string[] = []): TreeFile[] {
   const chartFiles = files.filter(({ path }) => posix.basename(path) === CHART_FILE)
   const chartFolders = new Set(chartFiles.map(({ path }) => posix.dirname(path)))
+  const neededLink = brokenLinks.find(path => isManifestFileName(path) || isBelowAny(chartFolders, path))
+  if (neededLink !== undefined) throw new Error(`The link ${neededLink} cannot be read, because it leads to no file.`)
   const selectedFiles = files.filter(file => canBuildRead(file) || isBelowAny(chartFolders, file.path))
+  if (selectedFiles.length === 0) throw new Error('The repository has no manifests or charts.')
   validateAmount(selectedFiles)
   for (const { path } of selectedFiles) validatePath(path)
   return selectedFiles
@@ -56,7 +76,6 @@ function isBelowAny(folders: ReadonlySet<string>, path: string): boolean {
 }
 
 function validateAmount(files: readonly TreeFile[]): void {
-  if (files.length === 0) throw new Error('The repository has no manifests or charts.')
   if (files.length > LIMITS.files)
     throw new Error(`The repository's manifests and charts have more than ${formatCount(LIMITS.files)} files.`)
   if (files.reduce((bytes, { size }) => bytes + size, 0) > LIMITS.bytes)

@@ -6,7 +6,8 @@ import { join } from 'node:path'
 import type { RemoteRepository } from '../../api/download.ts'
 import { type Isolation, RenderError, runToolIsolated } from '../deployments/run-tool.ts'
 import { GIT_ENVIRONMENT } from './git-environment.ts'
-import { parseTreeListing, selectFilesForBuilds, type TreeFile } from './repository-files.ts'
+import { parseTreeListing, selectFilesForBuilds, selectLinks, type TreeFile } from './repository-files.ts'
+import { resolveLinks } from './repository-links.ts'
 import { isCommit } from './source.ts'
 import type { EntryFiles } from './store.ts'
 import { toSafeUrl, validateRevision } from './validate.ts'
@@ -18,8 +19,12 @@ export async function downloadRepository(repository: RemoteRepository, isolation
   const git = createGit(isolation)
   await git(['init', '--quiet', '--bare', '--template='])
   await fetchRevision(git, url, repository.revision)
-  const listing = await git(['ls-tree', '-r', '-z', '--long', 'FETCH_HEAD^{commit}'])
-  return readTreeFiles(git, selectFilesForBuilds(parseTreeListing(listing.toString())))
+  const listing = await git(['ls-tree', '-r', '-t', '-z', '--long', 'FETCH_HEAD^{commit}'])
+  const entries = parseTreeListing(listing.toString())
+  const linkContents = await readTreeFiles(git, selectLinks(entries))
+  const targets = new Map(Array.from(linkContents, ([path, content]) => [path, content.toString()]))
+  const { files, brokenLinks } = resolveLinks(entries, targets)
+  return readTreeFiles(git, selectFilesForBuilds(files, brokenLinks))
 }
 
 type Git = (args: readonly string[], input?: string) => Promise<Buffer>
@@ -62,9 +67,10 @@ async function isBranch(git: Git, url: string, name: string): Promise<boolean> {
 }
 
 /** Reads all files with one run of Git. It prints "ID blob SIZE", the content and a line break for each. */
-async function readTreeFiles(git: Git, files: readonly TreeFile[]): Promise<EntryFiles> {
+async function readTreeFiles(git: Git, files: readonly TreeFile[]): Promise<Map<string, Buffer>> {
+  if (files.length === 0) return new Map()
   const output = await git(['cat-file', '--batch'], files.map(({ id }) => `${id}\n`).join(''))
-  const contentByPath = new Map<string, Uint8Array>()
+  const contentByPath = new Map<string, Buffer>()
   let offset = 0
   for (const { path, id, size } of files) {
     const header = `${id} blob ${size}\n`

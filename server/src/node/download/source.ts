@@ -26,7 +26,7 @@ function lastSegmentOf(url: string): string {
 
 /** Returns the host that a download contacts first, with its port. It is "" if the address names none. */
 export function hostOfSource(source: RemoteSource): string {
-  const url = source.type === 'chart' ? source.repository : rewriteToHttps(source.url)
+  const url = hideCredentials(source.type === 'chart' ? source.repository : rewriteToHttps(source.url))
   return URL.canParse(url) ? new URL(url).host : ''
 }
 
@@ -48,11 +48,11 @@ const isExactVersion = (version: string): boolean => /^v?\d+\.\d+\.\d+(?:[-+_][\
 const COMMIT_IN_URL = /[/=][0-9a-f]{40}(?:[/&]|$)/
 
 /**
- * Whether the server may have something newer for it: a range, or resources without a commit.
+ * Whether the server may have something newer for it: a range, a Git tag, or resources without a commit.
  * A URL does not tell a branch from a tag.
  */
 export function isMutableSource(source: RemoteSource): boolean {
-  if (source.type === 'git') return false
+  if (source.type === 'git') return !isCommit(source.revision)
   if (source.type === 'resources') return !COMMIT_IN_URL.test(source.url)
   return !isExactVersion(source.version) && !isDigest(source.version)
 }

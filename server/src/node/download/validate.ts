@@ -1,5 +1,6 @@
 /** Keeps the text of a repository from becoming an option, a local path or a plugin. A validation throws the reason. */
 import type { RemoteChart } from '../../api/download.ts'
+import { hasAmbiguousLogin } from '../../base/hide-credentials.ts'
 import { listOr } from '../../base/wording.ts'
 import { isDigest, rewriteToHttps } from './source.ts'
 
@@ -17,6 +18,9 @@ function validateUrl(url: string, schemes: readonly string[]): void {
   if (!schemes.includes(scheme)) throw new Error(`Only addresses with ${listOr(schemes)} are downloaded.`)
   const isValid = AUTHORITY.test(authority) && PATH_AND_PARAMETERS.test(rest) && !PARENT_FOLDER.test(rest)
   if (!isValid) throw new Error('The address is not a valid URL.')
+  // Otherwise the contacted host could be in the part of the address that is never printed.
+  if (hasAmbiguousLogin(url))
+    throw new Error('The host of the address is ambiguous. Write "@" in a path as %40, and "/" in a password as %2F.')
 }
 
 /** In a registry, a chart's name can have several segments. */
