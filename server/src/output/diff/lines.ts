@@ -85,7 +85,6 @@ const bucketsInWords = (buckets: readonly string[]): string =>
 
 function describeAudit(entry: AuditChange): Described {
   const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'
-  // Unlike a lost permission or a closed port, a lost audit event can be dangerous.
   const line = draftDiffLine(sign, auditChangeInWords(entry), entry)
   return { entry, title: 'Audit log', lines: [line] }
 }

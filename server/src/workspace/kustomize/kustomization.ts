@@ -1,6 +1,6 @@
 import { documentAsObject } from '../../analyzers/whole-object.ts'
 import type { RemoteResources } from '../../api/download.ts'
-import { hideCredentials } from '../../base/hide-credentials.ts'
+import { hasAmbiguousLogin, hideCredentials } from '../../base/hide-credentials.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
@@ -139,7 +139,8 @@ export const formatFolderTitle = (path: string): string => path.split('/').slice
 
 const createRemoteGap = (url: string, source: RemoteResources | undefined): Gap => ({
   ...createGapForSource(hideCredentials(url).replace(/\?.*/, ''), { type: 'remote', source }),
-  inputs: [versionInput(readRevision(url))],
+  // The id lacks the text before an ambiguous "@", which can be the host and the path.
+  inputs: [versionInput(readRevision(url)), ...(hasAmbiguousLogin(url) ? [{ name: 'url', text: url }] : [])],
 })
 
 /** "ref" wins over "version": kustomize 5.7, api/internal/git/repospec.go. */

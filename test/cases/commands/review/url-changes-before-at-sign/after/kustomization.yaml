@@ -1,0 +1,1 @@
+resources: ["https://b.example.com:4711/app@1.0/role.yaml"]
