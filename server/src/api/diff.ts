@@ -98,6 +98,18 @@ export interface ConnectionChange extends DiffEntry {
   isDeselected?: true
   /** The peers use hostNetwork, and only share the change of other pods, which has its own entry. Only JSON lists it. */
   isIncidental?: true
+  /** The closed connections that a workload's own settings ask for. */
+  brokenCalls?: BrokenCall[]
+}
+
+/** A setting of a workload has the address of a Service, and the change closes the connection to the Service's pods. */
+export interface BrokenCall {
+  /** The workload with the setting: "shop/web". */
+  client: string
+  /** The variable, the flag, or the key of a mounted file: "DB_URL". */
+  setting: string
+  /** "shop/db" */
+  service: string
 }
 
 export interface WorkloadChange {

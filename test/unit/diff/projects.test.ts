@@ -200,8 +200,8 @@ it('one changed policy among many fits on a screen', () => {
     ]),
   ).toEqual([
     'team-7/app-7',
-    '+ from any address on every port',
     '+ from every pod but team-7/app-27 on every port',
+    '+ from any address on every port',
     '+ from team-7/app-27 on every port but TCP 80',
   ])
   assert.equal(formatDiffTotals(found), '+3 connections, 1 dangerous')

@@ -1,5 +1,6 @@
 /** Changed connections in words. Pods that are new or newly isolated get a list of what is allowed. */
 import { invertPortRanges, portRangesInWords } from '../../analyzers/port-ranges.ts'
+import { quoteIfNeeded } from '../../analyzers/quoting.ts'
 import type { AllowedPeers, ConnectionChange, WorkloadChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -29,6 +30,7 @@ function linesOf(entries: readonly ConnectionChange[]): DraftLine[] {
   return [
     ...entries.flatMap(entry => (entry.workload ? workloadLines(entry, entry.workload) : [])),
     ...sortDiffLines(plain.flatMap(portLines)),
+    ...distinctBy(entries.flatMap(brokenCallLines), ({ text }) => text),
     ...deselectionLines(entries.filter(({ isDeselected }) => isDeselected)),
     ...isolationLines(entries.filter(({ isolation }) => isolation)),
   ]
@@ -48,6 +50,14 @@ function portLines(entry: ConnectionChange): DraftLine[] {
       counts: 'closed',
     })
   return lines
+}
+
+/** "breaks the call from shop/web to Service shop/db, the address in DB_URL" */
+function brokenCallLines({ brokenCalls = [], dependsOn }: ConnectionChange): DraftLine[] {
+  return brokenCalls.map(({ client, service, setting }) => {
+    const call = `the call from ${client} to Service ${service}, the address in ${quoteIfNeeded(setting)}`
+    return dependsOn ? { sign: '?', text: `may break ${call}`, dependsOn } : { sign: '-', text: `breaks ${call}` }
+  })
 }
 
 /** "TCP 80", "every port but TCP 5432" */

@@ -12,6 +12,7 @@ import { buildEndClasses, type NetworkVersion } from './ends.ts'
 import { mergeRowsIntoEntries } from './entries.ts'
 import { createGapFinder } from './gaps.ts'
 import { listUncomparedPolicies } from './not-compared.ts'
+import { findRemovedNamespaces, listKeptEnds } from './removed-namespaces.ts'
 import { findChangedRows } from './rows.ts'
 import { createInfluences } from './suspects.ts'
 import { listWorkloadChanges } from './workload-changes.ts'
@@ -26,12 +27,13 @@ export function* diffConnections({ changes, except, ...compared }: Compared): Ta
     comparison,
     wanted.flatMap(({ from, to }) => [from, to]),
   )
-  const kept = ends.filter(({ onlyIn }) => !onlyIn)
+  const removedNamespaces = findRemovedNamespaces(versions)
+  const kept = listKeptEnds(ends, removedNamespaces, versions)
   const views = createVersionViews(ends, versions)
   const { gapsOf, notes } = createGapFinder(versions.after.cluster.gaps)
   const rows = yield* findChangedRows(kept, comparison)
   const connections = [
-    ...(yield* mergeRowsIntoEntries(rows, { ...comparison, kept, views, gapsOf })),
+    ...(yield* mergeRowsIntoEntries(rows, { ...comparison, kept, views, gapsOf, removedNamespaces })),
     ...(yield* flatMapTask(ends, end => listWorkloadChanges(end, views, changes))),
   ]
   return { connections, notCompared: listUncomparedPolicies(versions, changes), notes: notes() }

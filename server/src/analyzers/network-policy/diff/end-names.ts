@@ -1,7 +1,6 @@
 import type { AllowedPeers, ConnectionEnd } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
-import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
 import { joinShortList, unquoted } from '../../quoting.ts'
 import { type AddressGroup, joinIpRanges } from '../reach/address-groups.ts'
 import { addressesInWords, hasAddressExceptions } from '../reach/address-words.ts'
@@ -92,15 +91,3 @@ export function endOfAddressGroups(groups: readonly AddressGroup[]): ConnectionE
     ...(names.length > 0 && { names }),
   }
 }
-
-/** Half of IPv4, since two halves are a common way around checks for 0.0.0.0/0, or as much as the global part of IPv6. */
-export function coversInternet(groups: readonly AddressGroup[]): boolean {
-  if (groups.some(({ example }) => example.type === 'address' && example.hostName === '*')) return true
-  const ranges = groups.flatMap(group => group.ranges)
-  return (
-    countAddresses(ranges.filter(({ family }) => family === 4)) >= 1n << 31n || countAddresses(ranges) >= 1n << 125n
-  )
-}
-
-/** What a pod can do if the internet is opened on a side. */
-export const INTERNET = { egress: 'reach the internet', ingress: 'be reached from the internet' }

@@ -6,16 +6,9 @@ import type { Task } from '../../../base/task.ts'
 import { VERSIONS } from '../../../objects/changes.ts'
 import type { EntryDraft } from '../../diff.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
-import type { AddressGroup } from '../reach/address-groups.ts'
-import type { Views } from './allowed-peers.ts'
-import {
-  coversInternet,
-  createPodNamer,
-  endOfAddressGroups,
-  INTERNET,
-  isWithoutLabels,
-  type PodNamer,
-} from './end-names.ts'
+import { listBrokenCalls } from './broken-calls.ts'
+import { type DangerContext, findDangers } from './dangers.ts'
+import { createPodNamer, endOfAddressGroups, isWithoutLabels, type PodNamer } from './end-names.ts'
 import type { EndClass } from './ends.ts'
 import type { GapFinder } from './gaps.ts'
 import {
@@ -26,14 +19,13 @@ import {
   isDeselected,
 } from './isolation.ts'
 import type { PortChange } from './port-changes.ts'
-import type { Comparison, Row } from './rows.ts'
+import type { Row } from './rows.ts'
 
 type Entry = EntryDraft<ConnectionChange>
 
-interface Context extends Comparison, Pick<GapFinder, 'gapsOf'> {
+interface Context extends DangerContext, Pick<GapFinder, 'gapsOf'> {
   /** The ends that both versions have. */
   kept: readonly EndClass[]
-  views: Views
 }
 
 interface ExplainedRow extends IsolatedRow {
@@ -44,9 +36,9 @@ interface ExplainedRow extends IsolatedRow {
 
 /** One subject with all peers that have the same change. */
 interface JoinedRow extends ExplainedRow {
-  groups: AddressGroup[]
   outside: ConnectionEnd | undefined
   isolated: IsolatedPods | undefined
+  danger: string | undefined
 }
 
 type NumberOf = (item: object | undefined) => number
@@ -83,7 +75,10 @@ export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): T
     return { ...first, pods, groups, outside, isolated: isolations.get(first), key }
   })
   const namer = createPodNamer(context.kept.flatMap(({ members }) => members))
-  return [...groupBy(joined, ({ key }) => key).values()].flatMap(alike => entryOf(alike, namer) ?? [])
+  const dangers = yield* findDangers(joined, context)
+  const rated = joined.map(row => ({ ...row, danger: dangers.get(row) }))
+  const byEntry = groupBy(rated, ({ key, danger }) => `${key} ${danger}`)
+  return [...byEntry.values()].flatMap(alike => entryOf(alike, namer, context) ?? [])
 }
 
 const portsKey = memoizeByObject(({ side, before, after }: PortChange) => JSON.stringify([side, before, after]))
@@ -136,8 +131,8 @@ function isLikeNeighbors({ change, pods }: Row, rowsOfSubject: readonly Row[]): 
 }
 
 /** The rows only differ in their subjects. */
-function entryOf(rows: readonly JoinedRow[], namer: PodNamer): Entry | undefined {
-  const [{ change, causes, dependsOn, pods, groups, outside, subject, isolated, isDeselected, isIncidental }] =
+function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context): Entry | undefined {
+  const [{ change, causes, dependsOn, pods, danger, outside, subject, isolated, isDeselected, isIncidental }] =
     rows as [JoinedRow]
   const [members, peers] = [rows.flatMap(row => row.subject.members), pods.flatMap(end => end.members)]
   // A pod always reaches itself.
@@ -145,7 +140,8 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer): Entry | undefined
     return undefined
   const [subjectEnd, peerEnd] = [namer.endOf(members), outside ?? namer.endOf(peers)]
   const [from, to] = change.side === 'egress' ? [subjectEnd, peerEnd] : [peerEnd, subjectEnd]
-  const isDangerous = change.after.length > 0 && !isDeselected && coversInternet(groups)
+  const [clients, servers] = change.side === 'egress' ? [members, peers] : [peers, members]
+  const brokenCalls = listBrokenCalls(clients, servers, change.before, context.after.cluster)
   return {
     from,
     to,
@@ -159,6 +155,7 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer): Entry | undefined
     ...(isDeselected && { isDeselected }),
     ...(isIncidental && { isIncidental }),
     ...(dependsOn.length > 0 && { dependsOn: [...dependsOn] }),
-    ...(isDangerous && { danger: INTERNET[change.side] }),
+    ...(danger && { danger }),
+    ...(brokenCalls.length > 0 && { brokenCalls }),
   }
 }

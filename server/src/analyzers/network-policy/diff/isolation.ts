@@ -21,7 +21,7 @@ export const isolatingPoliciesAsWritten = (
     .policies(side, pod)
     .flatMap(({ indexed, selects, isolates }) => (isolates && holdsAsWritten(selects) ? indexed : []))
 
-const isolatingIn = (version: Version, { subject, change }: Row, comparison: Comparison): IndexedPolicy[] =>
+export const isolatingIn = (version: Version, { subject, change }: Row, comparison: Comparison): IndexedPolicy[] =>
   isolatingPoliciesAsWritten(subject[version], change.side, comparison[version].evaluator)
 
 /** Whether the row only closes ports, because its subject is now isolated. A rule that denies is a cause of its own. */
@@ -31,21 +31,28 @@ export const followsFromIsolation = (row: Row, comparison: Comparison): boolean 
   isolatingIn('before', row, comparison).length === 0 &&
   isolatingIn('after', row, comparison).length > 0
 
-/** Whether only a selector hints at the row's subject, and its policies now isolate other pods instead. */
-export function isDeselected(row: Row, comparison: Comparison): boolean {
+/** Whether only a selector hints at the row's subject, and no policy isolates it any more because selectors have changed. */
+export const isDeselected = (row: Row, comparison: Comparison): boolean =>
+  row.change.before.length === 0 &&
+  losesPoliciesToOtherPods(row, comparison) &&
+  isolatingIn('after', row, comparison).length === 0
+
+/** Whether only a selector hints at the row's subject, and all its earlier policies now isolate other pods instead. */
+export function losesPoliciesToOtherPods(row: Row, comparison: Comparison): boolean {
   const { subject, change } = row
-  if (change.before.length > 0 || !subject.members.every(({ selects, pod }) => selects && pod.labels.size > 0))
-    return false
+  if (!subject.members.every(({ selects, pod }) => selects && pod.labels.size > 0)) return false
+  const remaining = isolatingIn('after', row, comparison)
   const { inNamespace, ofOtherKinds } = comparison.after.evaluator.index
   const stillIsolates = ({ object, namespace }: IndexedPolicy) =>
     [...inNamespace(namespace), ...ofOtherKinds].some(
       indexed =>
         indexed.object === comparison.changes.counterpart('before', object) &&
+        !remaining.some(policy => policy.object === indexed.object) &&
         hasOtherSelector(indexed, comparison) &&
         appliesToDirection(indexed, directionOfSide(change.side)) === true,
     )
   const policies = isolatingIn('before', row, comparison)
-  return policies.length > 0 && isolatingIn('after', row, comparison).length === 0 && policies.every(stillIsolates)
+  return policies.length > 0 && policies.every(stillIsolates)
 }
 
 const hasOtherSelector = ({ object, policy }: IndexedPolicy, { changes }: Comparison): boolean =>

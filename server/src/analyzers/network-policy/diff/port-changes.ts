@@ -17,6 +17,7 @@ import {
   type PortSet,
   type Protocol,
   subtractPorts,
+  toPortSet,
   unionOfPorts,
 } from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
@@ -123,7 +124,7 @@ export function withoutOpenedPorts(
   change: PortChange,
   ports: readonly { protocol: Protocol; port: number }[],
 ): PortChange | undefined {
-  const opened = change.after.map(range => ({ ...range, reasons: [] }))
+  const opened = toPortSet(change.after)
   const left = unionOfPorts(ports.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })))
   const after = joinPortRanges(subtractPorts(opened, left))
   return after.length + change.before.length > 0 ? { ...change, after } : undefined

@@ -1,4 +1,4 @@
-/** A workload that only one version has is one entry, with what it is connected to. */
+/** A workload that only one version has is one entry, with what it is connected to. It is never dangerous. */
 import type { ConnectionChange } from '../../../api/diff.ts'
 import type { ObjectChanges } from '../../../objects/changes.ts'
 import type { EntryDraft } from '../../diff.ts'
@@ -7,7 +7,7 @@ import { subtractPorts } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import { allowedPortsAsWritten } from '../reach/sides.ts'
 import { decideBothSides, groupAllowedPeers, type Link, listPeerLinks, type View, type Views } from './allowed-peers.ts'
-import { coversInternet, INTERNET, isWithoutLabels } from './end-names.ts'
+import { isWithoutLabels } from './end-names.ts'
 import type { EndClass } from './ends.ts'
 import { isolatingPoliciesAsWritten } from './isolation.ts'
 
@@ -25,8 +25,6 @@ export function listWorkloadChanges(
   const [pod, view] = [end[version], views[version]()]
   const links = { egress: listPeerLinks(pod, 'egress', view), ingress: listPeerLinks(pod, 'ingress', view) }
   const isolatedSides = SIDES.filter(side => isolatingPoliciesAsWritten(pod, side, view.evaluator).length > 0)
-  // Only a rule counts. Otherwise each workload of a cluster without policies would be dangerous.
-  const exposedSide = isolatedSides.findLast(side => coversInternet(links[side].flatMap(({ addresses }) => addresses)))
   const dependsOn = [...new Set(SIDES.flatMap(side => links[side].flatMap(({ gap }) => gap ?? [])))]
   return [
     {
@@ -43,7 +41,6 @@ export function listWorkloadChanges(
         isolatedSides,
       },
       ...(dependsOn.length > 0 && { dependsOn }),
-      ...(version === 'after' && exposedSide && { danger: INTERNET[exposedSide] }),
       causes: changes.causes([{ version, object: workload.object, path: [...workload.metadata.path, 'name'] }]),
     },
   ]

@@ -24,6 +24,10 @@ export const everyPort = <Reason = never>(...reasons: Reason[]): PortSet<Reason>
 
 export const EVERY_PORT = everyPort()
 
+/** Converts sorted ranges without overlaps, such as those of a diff entry. */
+export const toPortSet = (ranges: readonly Omit<PortRange<never>, 'reasons'>[]): PortSet<never> =>
+  ranges.map(range => ({ ...range, reasons: [] }))
+
 export const includesPort = ({ protocol, first, last }: PortRange<unknown>, asked: Port): boolean =>
   protocol === asked.protocol && first <= asked.port && asked.port <= last
 

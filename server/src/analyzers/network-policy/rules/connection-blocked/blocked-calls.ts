@@ -2,19 +2,16 @@
 import { groupBy } from '../../../../base/group-by.ts'
 import type { Setting } from '../../../../cluster/read-settings.ts'
 import { isFinalObject } from '../../../../objects/object.ts'
-import type { NeededPort } from '../../allow/needed.ts'
 import { verdictAtPort } from '../../evaluate/decision.ts'
 import type { Evaluator } from '../../evaluate/evaluator.ts'
-import { targetPortNumber } from '../../lint/route-targets.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { type ConfiguredCall, listConfiguredCalls, listServiceWorkloads } from './configured-calls.ts'
 import {
-  type BlockedConnection,
-  type Denial,
-  findDenials,
-  toCautiousEndpoint,
-  type WantedConnection,
-} from './denials.ts'
+  type ConfiguredCall,
+  listConfiguredCalls,
+  listConnectionsOfCall,
+  listServiceWorkloads,
+} from './configured-calls.ts'
+import { type BlockedConnection, type Denial, findDenials, toCautiousEndpoint } from './denials.ts'
 import { isExplainedByOtherWarning } from './other-warnings.ts'
 
 export interface BlockedCall extends BlockedConnection {
@@ -65,21 +62,9 @@ function findBlockedAmong(calls: readonly ConfiguredCall[], context: PolicyConte
 /** Whether the client is the destination itself, or may be allowed to reach it. */
 function mayWork(call: ConfiguredCall, context: PolicyContext): boolean {
   if (listServiceWorkloads(call.service, context.cluster).includes(call.client)) return true
-  return listConnectionsOfCall(call, context).some(({ from, to, port }) => {
+  return listConnectionsOfCall(call, context.cluster).some(({ from, to, port }) => {
     const decision = context.evaluator.connection(toCautiousEndpoint(from, context), toCautiousEndpoint(to, context))
     return verdictAtPort(decision, port) !== 'denied'
-  })
-}
-
-/** Lists one connection for each workload to which the Service forwards the call. */
-function listConnectionsOfCall(
-  { client, service, servicePort }: ConfiguredCall,
-  { cluster }: PolicyContext,
-): WantedConnection[] {
-  if (!servicePort) return []
-  return listServiceWorkloads(service, cluster).flatMap(to => {
-    const port = targetPortNumber(servicePort, to)
-    return port ? { from: client, to, service, port: { protocol: servicePort.protocol, port } as NeededPort } : []
   })
 }
 
@@ -87,7 +72,7 @@ function listConnectionsOfCall(
 function toBlockedCall(call: ConfiguredCall, context: PolicyContext): BlockedCall | undefined {
   const { setting } = call
   if (!isFinalObject(setting.object) || mayWork(call, context)) return undefined
-  const connections = listConnectionsOfCall(call, context).map(connection => ({
+  const connections = listConnectionsOfCall(call, context.cluster).map(connection => ({
     ...connection,
     denials: findDenials(connection, context),
   }))

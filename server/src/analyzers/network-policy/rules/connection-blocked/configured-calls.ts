@@ -4,8 +4,11 @@ import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { readPodSettings, type Setting } from '../../../../cluster/read-settings.ts'
 import type { Service, ServicePort, Workload } from '../../../../cluster/workload.ts'
 import { isFinalObject } from '../../../../objects/object.ts'
+import type { NeededPort } from '../../allow/needed.ts'
+import { targetPortNumber } from '../../lint/route-targets.ts'
 import { lookupInCluster } from '../../lookup.ts'
 import { createEmptySelector } from '../../model.ts'
+import type { WantedConnection } from './denials.ts'
 import { findAddressesInText } from './find-addresses.ts'
 
 /** A setting of `client` has the address of `service`. */
@@ -38,6 +41,18 @@ function findServicePort({ ports }: Service, number: number | undefined): Servic
   if (number === undefined) return ports.length === 1 ? ports[0] : undefined
   const numberedPorts = ports.filter(({ port }) => port === number)
   return numberedPorts.find(({ protocol }) => protocol === 'TCP') ?? numberedPorts[0]
+}
+
+/** Lists one connection for each workload to which the Service forwards the call. */
+export function listConnectionsOfCall(
+  { client, service, servicePort }: ConfiguredCall,
+  cluster: ManifestCluster,
+): WantedConnection[] {
+  if (!servicePort) return []
+  return listServiceWorkloads(service, cluster).flatMap(to => {
+    const port = targetPortNumber(servicePort, to)
+    return port ? { from: client, to, service, port: { protocol: servicePort.protocol, port } as NeededPort } : []
+  })
 }
 
 /** Lists the workloads whose pods a Service certainly selects. */

@@ -1,0 +1,41 @@
+/** The closed connections that the settings of workloads ask for. */
+import type { BrokenCall } from '../../../api/diff.ts'
+import type { PortRange } from '../../../api/explanation.ts'
+import { distinctBy } from '../../../base/distinct-by.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { formatNamespacedName } from '../../../objects/applied-to.ts'
+import { includesPort, toPortSet } from '../evaluate/port-set.ts'
+import { listConfiguredCalls, listConnectionsOfCall } from '../rules/connection-blocked/configured-calls.ts'
+import type { Member } from './ends.ts'
+
+/** Lists the calls from `clients` to `servers` that need one of the closed ports. `cluster` is the new version. */
+export function listBrokenCalls(
+  clients: readonly Member[],
+  servers: readonly Member[],
+  closed: readonly PortRange[],
+  cluster: ManifestCluster,
+): BrokenCall[] {
+  if (closed.length === 0) return []
+  const [callsByClient, closedPorts] = [cluster.memo(groupCallsByClient), toPortSet(closed)]
+  const serverWorkloads = new Set(servers.map(({ pod }) => pod.workload))
+  const calls = clients.flatMap(({ title, pod: { workload } }) =>
+    ((workload && callsByClient.get(workload)) ?? [])
+      .filter(({ to, port }) => serverWorkloads.has(to) && closedPorts.some(range => includesPort(range, port)))
+      .map(({ setting, service }) => ({
+        client: title,
+        setting: setting.name,
+        service: formatNamespacedName(service.namespace, service.name),
+      })),
+  )
+  return distinctBy(calls, call => JSON.stringify(call))
+}
+
+/** A workload's own address in its settings is not a call: it is usually the address that the workload advertises. */
+function groupCallsByClient(cluster: ManifestCluster) {
+  const connections = cluster.memo(listConfiguredCalls).flatMap(call => {
+    const ofCall = listConnectionsOfCall(call, cluster).map(({ to, port }) => ({ ...call, to, port }))
+    return ofCall.some(({ to }) => to === call.client) ? [] : ofCall
+  })
+  return groupBy(connections, ({ client }) => client)
+}

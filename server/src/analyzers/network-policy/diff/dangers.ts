@@ -1,0 +1,175 @@
+/** Decides which opened connections are dangerous. A danger must be new, so all connections of a pod are compared. */
+import { groupBy } from '../../../base/group-by.ts'
+import { flatMapTask, type Task } from '../../../base/task.ts'
+import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
+import { mapVersions, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
+import {
+  EVERY_PORT,
+  hasEveryPort,
+  includesPort,
+  intersectPorts,
+  type PortSet,
+  subtractPorts,
+  toPortSet,
+  unionOfPorts,
+} from '../evaluate/port-set.ts'
+import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
+import type { AddressGroup } from '../reach/address-groups.ts'
+import { allowedPortsAsWritten } from '../reach/sides.ts'
+import { decideBothSides, type Views } from './allowed-peers.ts'
+import type { EndClass } from './ends.ts'
+import { isolatingIn, losesPoliciesToOtherPods } from './isolation.ts'
+import { groupOutsideAddresses } from './outside.ts'
+import type { Comparison, Row } from './rows.ts'
+
+export interface DangerContext extends Comparison {
+  views: Views
+  removedNamespaces: ReadonlySet<string>
+}
+
+/** One subject with all peers that have the same change. */
+export interface RowWithAddresses extends Row {
+  groups: AddressGroup[]
+}
+
+/** The changes on one side of a subject. */
+interface SideChanges {
+  subject: EndClass
+  side: TrafficSide
+  rows: readonly RowWithAddresses[]
+  /** The rows that open a port. */
+  opening: readonly RowWithAddresses[]
+}
+
+interface Danger {
+  sides: readonly TrafficSide[]
+  /** Follows "can". */
+  text: string
+  findRows(changes: SideChanges, context: DangerContext): readonly Row[]
+}
+
+/** A row gets the first danger that it has. */
+const DANGERS: readonly Danger[] = [
+  { sides: ['egress'], text: 'reach the internet', findRows: findInternetRows },
+  { sides: ['ingress'], text: 'be reached from the internet', findRows: findInternetRows },
+  { sides: ['egress'], text: 'reach the cloud metadata address', findRows: findMetadataRows },
+  { sides: ['ingress'], text: 'be reached by every pod', findRows: findEveryPodRows },
+]
+
+/** Maps each dangerous row to the text of its danger. */
+export function* findDangers(rows: readonly RowWithAddresses[], context: DangerContext): Task<Map<Row, string>> {
+  const dangerousRows = yield* flatMapTask([...groupBy(rows, ({ subject }) => subject)], ([subject, ofSubject]) =>
+    SIDES.flatMap(side => {
+      const ofSide = ofSubject.filter(({ change }) => change.side === side)
+      const opening = ofSide.filter(({ change }) => change.after.length > 0)
+      if (!opening[0] || !isExistingSubject(opening[0], context)) return []
+      return DANGERS.filter(({ sides }) => sides.includes(side)).flatMap(({ text, findRows }) =>
+        findRows({ subject, side, rows: ofSide, opening }, context).map(row => [row, text] as const),
+      )
+    }),
+  )
+  return new Map(dangerousRows.toReversed())
+}
+
+/** Pods that no file shows count as existing, because their workloads may be in another repository. */
+function isExistingSubject(row: Row, context: DangerContext): boolean {
+  const { members } = row.subject
+  if (members.some(({ pod }) => pod.workload)) return true
+  if (members.every(({ pod }) => context.removedNamespaces.has(pod.namespace))) return false
+  return !isOnlyInTemplates(row, context) && !losesPoliciesToOtherPods(row, context)
+}
+
+/** Whether only templates outside any chart isolated the subject. The templates of a chart are rendered before they get here. */
+function isOnlyInTemplates(row: Row, context: DangerContext): boolean {
+  const policies = isolatingIn('before', row, context)
+  return policies.length > 0 && policies.every(({ object }) => object.document.template)
+}
+
+const EVERY_TCP_PORT = EVERY_PORT.filter(({ protocol }) => protocol === 'TCP')
+
+/** `port: 1` with `endPort: 65535` also counts as all ports, although it only opens TCP. */
+const ALL_PORTS_TESTS = [hasEveryPort, (ports: PortSet<unknown>) => subtractPorts(EVERY_TCP_PORT, ports).length === 0]
+
+const hasAnyPort = (ports: PortSet<unknown>): boolean => ports.length > 0
+
+/** Finds the rows that give the subject its first connection with the internet, or one on all ports. */
+function findInternetRows(changes: SideChanges, context: DangerContext): readonly Row[] {
+  const candidates = changes.opening.filter(({ groups }) => groups.length > 0)
+  if (candidates.length === 0) return []
+  const addresses = listAddressPorts(changes, context)
+  const isNew = [hasAnyPort, ...ALL_PORTS_TESTS].some(test => {
+    const covers = mapVersions(version =>
+      coversInternet(addresses.filter(ports => test(ports[version])).map(({ group }) => group)),
+    )
+    return covers.after && !covers.before
+  })
+  return isNew ? preferRows(candidates, ({ groups }) => coversInternet(groups)) : []
+}
+
+/** Lists the allowed ports of each address group. The rows override the policies as written, so uncertain changes count. */
+function listAddressPorts(
+  { subject, side, rows }: SideChanges,
+  context: DangerContext,
+): (Versions<PortSet<unknown>> & { group: AddressGroup })[] {
+  const changeByGroup = new Map(rows.flatMap(({ groups, change }) => groups.map(group => [groupKey(group), change])))
+  const policies = VERSIONS.flatMap(version => context[version].evaluator.policies(side, subject[version]))
+  return groupOutsideAddresses(policies, side, context).map(group => {
+    const change = changeByGroup.get(groupKey(group))
+    const [closed, opened] = [toPortSet(change?.before ?? []), toPortSet(change?.after ?? [])]
+    const decision = decideBothSides(subject.before, side, group.example, context.before.evaluator)[side]
+    const before = subtractPorts(allowedPortsAsWritten(decision), opened)
+    return { group, before, after: unionOfPorts([...subtractPorts(before, closed), ...opened]) }
+  })
+}
+
+const groupKey = ({ example: { title, ip } }: AddressGroup): string => `${title} ${ip?.family} ${ip?.value}`
+
+/** Half of IPv4, since two halves are a common way around checks for 0.0.0.0/0, or as much as the global part of IPv6. */
+function coversInternet(groups: readonly AddressGroup[]): boolean {
+  if (groups.some(({ example }) => example.type === 'address' && example.hostName === '*')) return true
+  const ranges = groups.flatMap(group => group.ranges)
+  return (
+    countAddresses(ranges.filter(({ family }) => family === 4)) >= 1n << 31n || countAddresses(ranges) >= 1n << 125n
+  )
+}
+
+/** 169.254.169.254 on TCP 80, where most clouds return the node's credentials. */
+const METADATA = { address: 0xa9fe_a9fen, protocol: 'TCP', port: 80 }
+
+function findMetadataRows({ opening }: SideChanges): readonly Row[] {
+  const hasAddress = ({ ranges }: AddressGroup) =>
+    ranges.some(({ family, first, last }) => family === 4 && first <= METADATA.address && METADATA.address <= last)
+  return opening.filter(
+    ({ groups, change }) =>
+      groups.some(hasAddress) && toPortSet(change.after).some(range => includesPort(range, METADATA)),
+  )
+}
+
+/** Finds the rows that open an isolated subject to every pod: on all ports, or on a port that only selected pods could use. */
+function findEveryPodRows({ subject, opening }: SideChanges, context: DangerContext): readonly Row[] {
+  const candidates = opening.filter(({ pods }) => pods.length > 0)
+  if (!candidates[0] || isolatingIn('before', candidates[0], context).length === 0) return []
+  const admitted = mapVersions(version => listAdmittedPorts(subject, version, context))
+  const forEveryPod = mapVersions(version => admitted[version].reduce(intersectPorts, EVERY_PORT))
+  const gained = subtractPorts(forEveryPod.after, forEveryPod.before)
+  const isOnAllPorts = ALL_PORTS_TESTS.some(test => test(forEveryPod.after) && !test(forEveryPod.before))
+  const dangerous = isOnAllPorts ? gained : intersectPorts(gained, unionOfPorts(admitted.before.flat()))
+  return preferRows(
+    candidates.filter(({ change }) => intersectPorts(toPortSet(change.after), dangerous).length > 0),
+    ({ pods }) => pods.some(({ members }) => members.some(({ pod }) => pod.representsOthers)),
+  )
+}
+
+/** Lists the distinct port sets on which the subject admits other pods. Selectors do not apply to peers with hostNetwork. */
+function listAdmittedPorts(subject: EndClass, version: Version, { views }: DangerContext): PortSet<unknown>[] {
+  const { ends, evaluator } = views[version]()
+  const peers = ends.map(end => end[version]).filter(({ hostNetwork }) => !hostNetwork)
+  const decisions = new Set(peers.map(peer => evaluator.side('ingress', peer, subject[version])))
+  return [...decisions].filter(({ why }) => why !== 'loopback').map(allowedPortsAsWritten)
+}
+
+/** Narrows the rows to those that show a danger alone. If none does, they cause it together. */
+function preferRows<T extends Row>(rows: readonly T[], showsDanger: (row: T) => boolean): readonly T[] {
+  const preferred = rows.filter(showsDanger)
+  return preferred.length > 0 ? preferred : rows
+}

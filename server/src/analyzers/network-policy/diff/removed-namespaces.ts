@@ -1,0 +1,34 @@
+/** The namespaces that a change removes or empties. Their pods that no file shows are assumed to be removed too. */
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { destinationOf } from '../../../cluster/gap.ts'
+import { mapVersions, type Versions } from '../../../objects/changes.ts'
+import type { EndClass, NetworkVersion } from './ends.ts'
+
+/** Finds the namespaces without workloads and remote sources that had some before, or whose Namespace is deleted. */
+export function findRemovedNamespaces(versions: Versions<NetworkVersion>): Set<string> {
+  const occupied = mapVersions(version => listOccupiedNamespaces(versions[version].cluster))
+  const deleted = [...versions.before.cluster.namespaces.keys()].filter(
+    name => !versions.after.cluster.namespaces.has(name),
+  )
+  return new Set([...occupied.before, ...deleted].filter(name => !occupied.after.has(name)))
+}
+
+const listOccupiedNamespaces = ({ workloads, gaps }: ManifestCluster): Set<string> =>
+  new Set([...workloads.map(({ namespace }) => namespace), ...gaps.flatMap(gap => destinationOf(gap) ?? [])])
+
+/**
+ * Lists the ends that both versions have. A removed namespace is only left out if it has no policies left and its removed
+ * workloads have entries. Otherwise a change of its policies would give "No change".
+ */
+export function listKeptEnds(
+  ends: readonly EndClass[],
+  removedNamespaces: ReadonlySet<string>,
+  { before, after }: Versions<NetworkVersion>,
+): EndClass[] {
+  const omitted = new Set(
+    before.cluster.workloads
+      .map(({ namespace }) => namespace)
+      .filter(name => removedNamespaces.has(name) && !after.namespaces.includes(name)),
+  )
+  return ends.filter(({ onlyIn, members }) => !onlyIn && !members.every(({ pod }) => omitted.has(pod.namespace)))
+}
