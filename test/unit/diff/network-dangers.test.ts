@@ -110,6 +110,13 @@ describe('a NetworkPolicy that only isolates open pods', () => {
         ...(entry[entry.side === 'egress' ? 'from' : 'to'].workloads ?? []).map(name => `${entry.side} ${name}`),
       ])
 
+  it('adds no danger by naming pods that a deleted policy selected', () => {
+    const peer = '{ podSelector: { matchLabels: { app: db, role: replica } } }'
+    const added = policy(`ingress: [${from(peer)}]`, 'web', '{ matchLabels: { app: web } }')
+    const before = { 'web.yaml': workload('shop/web'), 'db.yaml': workload('shop/db') + egress('') }
+    expect(dangersOf(diffAfter(before, { 'db.yaml': null, 'policy.yaml': added }))).toEqual([])
+  })
+
   it('never adds a danger to a change', () => {
     const change = fc.record({
       oldPods: anyPods,

@@ -204,7 +204,7 @@ it('one changed policy among many fits on a screen', () => {
     '+ from any address on every port',
     '+ from team-7/app-27 on every port but TCP 80',
   ])
-  assert.equal(formatDiffTotals(found), '+3 connections, 1 dangerous')
+  assert.equal(formatDiffTotals(found), '+3 connections, 2 dangerous')
 })
 
 it('does not take the objects of a repaired template for certain gains', () => {

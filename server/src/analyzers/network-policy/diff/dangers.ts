@@ -76,13 +76,34 @@ function isExistingSubject(row: Row, context: DangerContext): boolean {
   const { members } = row.subject
   if (members.some(({ pod }) => pod.workload)) return true
   if (members.every(({ pod }) => context.removedNamespaces.has(pod.namespace))) return false
-  return !isOnlyInTemplates(row, context) && !losesPoliciesToOtherPods(row, context)
+  return (
+    !isOnlyInTemplates(row, context) &&
+    !isNamedAfterLosingPolicies(row, context) &&
+    !losesPoliciesToOtherPods(row, context)
+  )
 }
 
 /** Whether only templates outside any chart isolated the subject. The templates of a chart are rendered before they get here. */
 function isOnlyInTemplates(row: Row, context: DangerContext): boolean {
   const policies = isolatingIn('before', row, context)
   return policies.length > 0 && policies.every(({ object }) => object.document.template)
+}
+
+/**
+ * Whether only a new selector names the subject, and its earlier policies are gone. The pods that the baseline names
+ * have the danger of that removal, so adding a selector must not add another.
+ */
+function isNamedAfterLosingPolicies(row: Row, context: DangerContext): boolean {
+  const { inNamespace, ofOtherKinds } = context.before.evaluator.index
+  const isNewlyNamed = row.subject.members.every(
+    ({ namedBy }) => namedBy && !inNamespace(namedBy.namespace).includes(namedBy) && !ofOtherKinds.includes(namedBy),
+  )
+  if (!isNewlyNamed) return false
+  const remaining = new Set(isolatingIn('after', row, context).map(({ object }) => object))
+  return !isolatingIn('before', row, context).some(({ object }) => {
+    const counterpart = context.changes.counterpart('before', object)
+    return counterpart !== undefined && remaining.has(counterpart)
+  })
 }
 
 const EVERY_TCP_PORT = EVERY_PORT.filter(({ protocol }) => protocol === 'TCP')

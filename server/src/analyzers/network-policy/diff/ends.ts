@@ -22,7 +22,7 @@ export interface NetworkVersion {
 }
 
 /** A workload, or pods that no file shows. */
-export interface Member extends Pick<UnseenPod, 'selects'> {
+export interface Member extends Pick<UnseenPod, 'selects' | 'namedBy'> {
   title: string
   /** In the new version, if that has it. */
   pod: PodEndpoint
@@ -90,6 +90,7 @@ function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEnd
     ...workloads.map(({ namespace }) => namespace),
     ...both.flatMap(({ namespaces, cluster }) => [...namespaces, ...cluster.namespaces.keys()]),
   ]
+  // The baseline comes first, so `namedBy` is one of its policies if both versions have a selector.
   const policies = both.flatMap(({ namespaces, evaluator }) => [
     ...namespaces.flatMap(evaluator.index.inNamespace),
     ...evaluator.index.ofOtherKinds,

@@ -13,6 +13,8 @@ export interface UnseenPod {
   pod: PodEndpoint
   /** Set if the pod represents those that a selector matches: whether it also matches another pod. */
   selects?: (pod: PodEndpoint) => boolean
+  /** The first policy with that selector. */
+  namedBy?: IndexedPolicy
 }
 
 /** One pod for each selector that no known pod matches, and one without labels for each namespace. */
@@ -35,7 +37,7 @@ export function createUnseenPods(
       if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) continue
       // A selector that needs no label of a namespace also matches in those that no file shows.
       if (matches(pod) && (pod.namespaceLabels.size === 0 || !known.some(matches)))
-        podsByKey.set(pod.title, { pod, selects: matches })
+        podsByKey.set(pod.title, { pod, selects: matches, namedBy: indexed })
     }
   }
   allNamespaces.delete('')
