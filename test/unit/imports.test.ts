@@ -36,6 +36,7 @@ const KNOW_ANALYZERS = [
   'server/src/analyzers/schemas.ts',
   'server/src/analyzers/hosts.ts',
   'server/src/features/allow/log.ts',
+  'server/src/features/diff/role-copies.ts',
   'server/src/features/markers/',
   'server/src/features/query/audit-policy-file.ts',
   'server/src/features/query/coverage.ts',

@@ -16,6 +16,7 @@ const to = (cidr: string, ports = '') => `{ to: [{ ipBlock: { cidr: ${cidr} } }]
 const from = (peer: string, ports = '') => `{ from: [${peer}], ports: [${ports}] }`
 const [WEB, ALL] = ['{ podSelector: { matchLabels: { app: web } } }', '{ namespaceSelector: {} }']
 const [HTTPS, SQL] = ['{ port: 443 }', '{ port: 5432 }']
+const ANY_RESOLVER = '{ ports: [{ port: 53, protocol: UDP }, { port: 53 }] }'
 const PODS = workload('shop/web') + workload('shop/db')
 const [INTERNET, METADATA, EVERY_POD] = [
   'reach the internet',
@@ -29,6 +30,8 @@ const dangersOf = ({ connections }: Diff) => [...new Set(connections.flatMap(({ 
 
 it.each<[string, string, string, string[]]>([
   ['the first port to the internet', egress(''), egress(to('0.0.0.0/0', HTTPS)), [INTERNET]],
+  ['DNS to any resolver', egress(''), egress(ANY_RESOLVER), []],
+  ['the first port after DNS', egress(ANY_RESOLVER), egress(`${ANY_RESOLVER}, ${to('0.0.0.0/0', HTTPS)}`), [INTERNET]],
   ['another port to the internet', egress(to('0.0.0.0/0', HTTPS)), egress(to('0.0.0.0/0', SQL)), []],
   ['all ports to the internet', egress(to('0.0.0.0/0', HTTPS)), egress(to('0.0.0.0/0')), [INTERNET]],
   ['all TCP ports', egress(to('0.0.0.0/0', HTTPS)), egress(to('0.0.0.0/0', '{ protocol: TCP }')), [INTERNET]],

@@ -26,8 +26,7 @@ const dangerFirst = <T extends DiffEntry>(entries: readonly T[]): T[] =>
 
 /** A new workload is listed once, and not again for each value that changes one of its ports. */
 function serializeEffect(entry: DiffEntry | ConnectionChange): string {
-  if ('workload' in entry && entry.workload)
-    return JSON.stringify([entry.from.name, entry.workload.change, entry.danger])
+  if ('workload' in entry && entry.workload) return JSON.stringify([entry.from.name, entry.workload.change])
   const { deployment, location, relatedLocations, dependsOn, optInValues, ...effect } = entry
   return JSON.stringify(effect)
 }

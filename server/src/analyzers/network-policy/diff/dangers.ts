@@ -111,14 +111,26 @@ const EVERY_TCP_PORT = EVERY_PORT.filter(({ protocol }) => protocol === 'TCP')
 /** `port: 1` with `endPort: 65535` also counts as all ports, although it only opens TCP. */
 const ALL_PORTS_TESTS = [hasEveryPort, (ports: PortSet<unknown>) => subtractPorts(EVERY_TCP_PORT, ports).length === 0]
 
-const hasAnyPort = (ports: PortSet<unknown>): boolean => ports.length > 0
+const DNS_PORTS = toPortSet([
+  { protocol: 'TCP', first: 53, last: 53 },
+  { protocol: 'UDP', first: 53, last: 53 },
+])
+
+/**
+ * Egress to any address on the DNS ports is the usual way to write "any resolver". If it counted as the first connection with
+ * the internet, adding it would fail, and the first real port would pass.
+ */
+const HAS_CONNECTION: Record<TrafficSide, (ports: PortSet<unknown>) => boolean> = {
+  egress: ports => subtractPorts(ports, DNS_PORTS).length > 0,
+  ingress: ports => ports.length > 0,
+}
 
 /** Finds the rows that give the subject its first connection with the internet, or one on all ports. */
 function findInternetRows(changes: SideChanges, context: DangerContext): readonly Row[] {
   const candidates = changes.opening.filter(({ groups }) => groups.length > 0)
   if (candidates.length === 0) return []
   const addresses = listAddressPorts(changes, context)
-  const isNew = [hasAnyPort, ...ALL_PORTS_TESTS].some(test => {
+  const isNew = [HAS_CONNECTION[changes.side], ...ALL_PORTS_TESTS].some(test => {
     const covers = mapVersions(version =>
       coversInternet(addresses.filter(ports => test(ports[version])).map(({ group }) => group)),
     )
