@@ -101,7 +101,7 @@ function listAmbiguousPaths({ files }: Snapshot): ReadonlySet<string> {
 /** An invalid template or kustomization is a gap. */
 function isInvalidManifest(file: SourceFile, { before, after }: Versions<Snapshot>): boolean {
   if (after.project().charts.isOfChart(file.path) || isKustomization(file.path)) return false
-  const isManifest = [file, before.files.get(file.uri)].some(version => version && version.objects().length > 0)
+  const isManifest = [file, before.files.get(file.uri)].some(version => version?.objects().some(({ kind }) => kind))
   return (
     isManifest && file.stream().documents.some(({ document }) => !document.template && document.problems.length > 0)
   )

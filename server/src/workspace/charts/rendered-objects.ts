@@ -15,7 +15,6 @@ import type { Span } from '../../yaml/tree.ts'
 import type { SourceFile } from '../source-file.ts'
 import { mayBeManifest } from '../supported-objects.ts'
 import { findPlainKinds } from './plain-documents.ts'
-import { findTemplateKinds } from './template-kinds.ts'
 
 export type FileAt = (path: string) => SourceFile | undefined
 
@@ -56,10 +55,6 @@ function canMatter(text: string, { download }: ChartFile): boolean {
 
 const mayMatter = prefilter(canMatter)
 
-const mayHaveKind = prefilter(
-  (text: string, kinds: readonly string[]) => findTemplateKinds(text)?.some(kind => kinds.includes(kind)) ?? true,
-)
-
 /**
  * Parses an output for a first look at a chart: only objects of these kinds, and they do not lead back to their templates. To
  * find those lines takes a fifth of the time.
@@ -69,9 +64,7 @@ export function readObjectsOfKinds(
   kinds: readonly string[],
   budget: RepositoryBudget,
 ): KubernetesObject[] | undefined {
-  const texts = cutDocuments(output.text)
-    .map(({ start, end }) => output.text.slice(start, end))
-    .filter(text => mayHaveKind(text, kinds))
+  const texts = cutDocuments(output.text).map(({ start, end }) => output.text.slice(start, end))
   if (!texts.every(text => budget.charge('output', estimateValues(text)))) return undefined
   return texts
     .flatMap(text => listPrintedObjects(output.origin.file.path, parseDocument(text), 0))

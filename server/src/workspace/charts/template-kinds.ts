@@ -3,7 +3,6 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
-import type { Chart } from '../../helm/chart.ts'
 import type { ChartFile } from '../../helm/types.ts'
 
 /** The kinds that a template can print; undefined if it can print any, as with `{{ toYaml .Values.extraObjects }}`. */
@@ -48,10 +47,6 @@ const kindsOfFile = memoizeByObject((file: ChartFile) => (isTemplate(file) ? fin
 
 export const canPrintKind = (file: ChartFile, kinds: readonly string[]): boolean =>
   kindsOfFile(file)?.some(kind => kinds.includes(kind)) ?? true
-
-/** What is in an archive is not searched. */
-export const canChartPrintKind = ({ files }: Chart, kinds: readonly string[]): boolean =>
-  files.some(file => file.path.endsWith('.tgz') || canPrintKind(file, kinds))
 
 /** Whether a template can change the values for later ones, so that it has to run whatever it prints. */
 export const canChangeValues = memoizeByObject(

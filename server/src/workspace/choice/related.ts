@@ -1,10 +1,8 @@
 /** Finds the deployments that add something to a cluster. Target selection and the diff share this search. */
 
 import type { Subject } from '../../analyzers/reads.ts'
-import { prefilter } from '../../base/prefilter.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
-import { canChartPrintKind } from '../charts/template-kinds.ts'
 import type { Deployment } from '../deployment.ts'
 import { deployForSubjects, inOtherNamespace } from './releases.ts'
 
@@ -41,13 +39,10 @@ export function* findRelated<Test extends { isRelated(candidate: Deployment): bo
   return { built: built.filter(test.isRelated), releases, test }
 }
 
-const mayChartPrintKind = prefilter(canChartPrintKind)
-
-/** For each chart that can print one of the kinds, a default release with only the objects of those kinds. */
+/** For each chart, a default release with only the objects of those kinds. */
 function* renderKinds({ charts, kinds, subjects, choice }: RelatedSearch<unknown>) {
   const releases = new Map<InstallableChart, ChartDeployment>()
   for (const chart of kinds.length > 0 ? charts : []) {
-    if (!mayChartPrintKind(chart.chart, kinds)) continue
     releases.set(chart, yield* chart.deploy({ ...inOtherNamespace(chart, subjects, choice), onlyKinds: kinds }))
   }
   return releases
