@@ -1,4 +1,5 @@
 import {
+  GO_FILES_GLOB,
   isGoFile,
   isManifestFileName,
   isSkippedFolder,
@@ -57,7 +58,7 @@ export const createWorkspaceFiles = (access: FileAccess, patience = 3000): Files
 async function search(access: FileAccess, patience: number): Promise<string[]> {
   const searches = [
     access.find(MANIFESTS_GLOB, SKIPPED_FOLDERS_GLOB, INPUT_LIMITS.workspaceFiles + 1),
-    access.find('**/*.go', '**/{node_modules,vendor}/**'),
+    access.find(GO_FILES_GLOB, '**/{node_modules,vendor}/**'),
   ]
   const [manifests = [], goFiles = []] = await Promise.all(
     searches.map(searching => Promise.race([searching.catch(() => []), nothingAfter(patience)])),

@@ -42,11 +42,14 @@ export function registerMarkerFixes(context: ExtensionContext, server: Server): 
     const range = { start: { line: start.line, character: 0 }, end: { line: end.line, character: end.character } }
     const fixes = await server.ask<MarkerFix[]>('whichrule/markerFixes', { textDocument: { uri }, range }, token)
     return (fixes ?? [])
-      .filter(({ before }) => hasDocumentText(document, before))
-      .map(({ title, before, edits }) => {
+      .filter(
+        ({ files }) =>
+          !document.isDirty && files.every(file => file.uri !== uri || hasDocumentText(document, file.before)),
+      )
+      .map(({ title, files }) => {
         const action = new CodeAction(title, CodeActionKind.QuickFix)
         action.diagnostics = problems
-        action.command = { title, command: 'whichrule.fixMarker', arguments: [[{ uri, before, edits }]] }
+        action.command = { title, command: 'whichrule.fixMarker', arguments: [files] }
         return action
       })
   }

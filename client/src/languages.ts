@@ -1,5 +1,5 @@
 import { languages, type TextDocument } from 'vscode'
-import { mayHaveGoMarkers } from '../../server/src/base/file-names.ts'
+import { mayMatterInGo } from '../../server/src/base/file-names.ts'
 
 /** The languages that policies are written in. */
 export const LANGUAGES: readonly string[] = ['yaml', 'helm', 'json', 'jsonc']
@@ -13,8 +13,8 @@ export const selector = [...LANGUAGES.map(language => ({ language })), { pattern
 /** The server reads Go files itself when they are saved. */
 export const isGoDocument = ({ languageId }: TextDocument): boolean => languageId === 'go'
 
-export const hasGoMarkers = (document: TextDocument): boolean =>
-  isGoDocument(document) && mayHaveGoMarkers(document.getText())
+export const isRelevantGoDocument = (document: TextDocument): boolean =>
+  isGoDocument(document) && mayMatterInGo(document.getText())
 
 /** Whether the server gets the unsaved text of a file. */
 export const isSentToServer = (document: TextDocument): boolean => languages.match(selector, document) > 0

@@ -1,7 +1,7 @@
 import { commands, type Event, EventEmitter, type ExtensionContext, type TextDocument, window, workspace } from 'vscode'
 import type { DocumentInfo } from '../../server/src/lsp/protocol.ts'
 import { DOWNLOAD_SCHEME } from './download/files.ts'
-import { hasGoMarkers, isSentToServer } from './languages.ts'
+import { isRelevantGoDocument, isSentToServer } from './languages.ts'
 import { serializeRuns } from './serially.ts'
 import type { Server } from './server.ts'
 
@@ -34,7 +34,9 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
       ? await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri: String(document.uri) } })
       : undefined
     active = document && info && info.objects.length > 0 ? { document, info } : undefined
-    const hasQuestions = supported ? canExplain(document, info) : document !== undefined && hasGoMarkers(document)
+    const hasQuestions = supported
+      ? canExplain(document, info)
+      : document !== undefined && isRelevantGoDocument(document)
     commands.executeCommand('setContext', 'whichrule.canExplain', hasQuestions)
     setKinds(new Set(active?.info.objects.map(({ kind }) => kind)))
     changed.fire()

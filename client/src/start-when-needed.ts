@@ -1,5 +1,5 @@
 import { type ExtensionContext, type TextDocument, workspace } from 'vscode'
-import { hasGoMarkers, LANGUAGES } from './languages.ts'
+import { isRelevantGoDocument, LANGUAGES } from './languages.ts'
 import { shouldStartServer } from './own-text.ts'
 import { serializeRuns } from './serially.ts'
 import { hasSavedRole } from './workspace-files.ts'
@@ -36,7 +36,7 @@ export function startServerWhenNeeded(context: ExtensionContext, start: () => vo
 
   function look(documents: readonly TextDocument[]): void {
     if (documents.some(wantsServer)) startOnce()
-    else if (documents.some(document => hasGoMarkers(document) && isEnabled(document))) lookForRoles()
+    else if (documents.some(document => isRelevantGoDocument(document) && isEnabled(document))) lookForRoles()
   }
 
   function lookAtEdited(): void {

@@ -1,4 +1,4 @@
-/** Our builder gives the objects the same namespaces and labels as the real kustomize. */
+/** Our builder gives the objects the same namespaces, labels and images as the real kustomize. */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -38,7 +38,36 @@ subjects:
   - {kind: ServiceAccount, name: guest, namespace: abroad}
   - {kind: ServiceAccount, name: stray}
   - {kind: User, name: alice}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: tools}
+spec:
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          initContainers: [{name: a, image: tool}]
+          containers:
+            - {name: b, image: "tool:1"}
+            - {name: c, image: "tool:1@sha256:aa"}
+            - {name: d, image: "tool@sha256:aa"}
+            - {name: e, image: "toolbox:1"}
+            - {name: f, image: "example.com:5000/team/tool:1"}
 `
+
+const IMAGES = [
+  '{name: tool, newTag: "2"}',
+  '{name: tool, newName: example.com/tool}',
+  '{name: tool, digest: "sha256:bb"}',
+  '{name: tool, newName: new, newTag: "2", digest: "sha256:bb"}',
+  '{name: "example.com:5000/team/tool", newTag: "2"}',
+  '{name: ".*tool", newTag: "2"}',
+  '{name: tool, newName: toolbox}, {name: toolbox, newTag: "3"}',
+]
+
+const IMAGE_TRANSFORMER =
+  'transformers:\n  - |-\n    apiVersion: builtin\n    kind: ImageTagTransformer\n    metadata: {name: tag}\n    imageTag: {name: tool, newTag: "2"}'
 
 const namespaceTransformer = (fields: string) =>
   `transformers:\n  - |-\n    apiVersion: builtin\n    kind: NamespaceTransformer\n    metadata: {name: move, namespace: new}\n    ${fields}`
@@ -58,6 +87,8 @@ const CHANGES = [
     ),
   ]),
   ...['.*-app-.*', 'web-[a-z]+-\\d', 'db|web', '(?i)DB', '^d.$', 'app'].map(labelPatch),
+  ...IMAGES.map(items => `images: [${items}]`),
+  IMAGE_TRANSFORMER,
 ]
 
 function buildWithKustomize(files: Record<string, string>): unknown[] {

@@ -109,7 +109,10 @@ test('a fix comes with the saved text that it is for', async () => {
   }
   const [fix] = await fixesAt(19)
   assert.equal(fix?.title, 'Move the marker above the declaration')
-  assert.equal(fix.before, textOf(GO))
+  assert.deepEqual(
+    fix.files.map(({ uri, before }) => [uri, before]),
+    [[GO, textOf(GO)]],
+  )
   assert.deepEqual(await fixesAt(10), [])
 })
 

@@ -1,5 +1,6 @@
 import type { BucketPermission } from './bucket-permission.ts'
 import type { DeploymentDefinition } from './deployment.ts'
+import type { ApiRequest } from './request.ts'
 import type { Range, SourceText, TextEdit } from './text.ts'
 
 export type Severity = 'error' | 'warning' | 'information' | 'hint'
@@ -61,6 +62,8 @@ export interface Problem {
   fixes: Fix[]
   /** A request whose explanation shows the cause. */
   request?: string
+  /** For a missing permission: the requests that the program will be denied. `allow` has the edits for them. */
+  missingRequests?: readonly ApiRequest[]
   /** The rule's page, relative to the package: 'docs/rules/audit/unreachable-rule.md'. */
   docs: string
 }

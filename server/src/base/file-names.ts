@@ -57,8 +57,12 @@ export function sampleFilesOfOtherTools(paths: readonly string[]): Set<string> {
   return new Set(samples.values())
 }
 
-/** It has no YAML documents, and only matters for its markers. */
-export const isGoFile = (path: string): boolean => path.endsWith('.go')
+/** Go source or a go.mod. It has no YAML documents, and only matters for the permissions that an operator needs. */
+export const isGoFile = (path: string): boolean => path.endsWith('.go') || isGoModuleFile(path)
+
+export const isGoModuleFile = (path: string): boolean => /(?:^|[/\\])go\.mod$/.test(path)
+
+export const GO_FILES_GLOB = '**/{*.go,go.mod}'
 
 /** A file that controller-gen can read. Like the go command, it skips tests, vendored code, and folders that start with "_". */
 export const isGoSource = (path: string): boolean =>
@@ -67,7 +71,12 @@ export const isGoSource = (path: string): boolean =>
 /** Whether a relative path is in a folder that the go command does not count as part of the program. */
 export const isSkippedByGo = (path: string): boolean => /(?:^|[/\\])(?:vendor|testdata|_[^/\\]*)[/\\]/.test(path)
 
-/** Whether a Go file is worth keeping. It is also true for a marker with a typo in one of its words. */
+/** Whether a Go file is worth keeping: for its markers, its calls of the event recorder, or its version of controller-runtime. */
+export const mayMatterInGo = prefilter(
+  (text: string) => mayHaveGoMarkers(text) || /GetEventRecorder\s*\(|controller-runtime\s+v\d/.test(text),
+)
+
+/** Also true for a marker with a typo in one of its words. */
 export const mayHaveGoMarkers = prefilter((text: string) =>
   /builder:+ ?rbac|\+ ?k\w+:rbac|builder:\w+:groups=/i.test(text),
 )

@@ -1,4 +1,5 @@
 import type { Problem } from '../api/problem.ts'
+import { withPermissionFixes } from '../features/allow/permission-fix.ts'
 import { checkSnapshot } from '../features/check/diagnostics.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import type { OpenGroup } from './group.ts'
@@ -33,5 +34,5 @@ export function checkGroupFiles(opened: OpenGroup, terminal: Pick<Terminal, 'pro
     problemsOfBatches.push(start === 0 ? problems : problems.filter(({ kind }) => kind !== 'config'), syntaxErrors)
   }
   terminal.progress('')
-  return problemsOfBatches.flat()
+  return withPermissionFixes(problemsOfBatches.flat(), snapshot, { ...options, deployment })
 }

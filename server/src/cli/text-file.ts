@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs'
-import { mayHaveGoMarkers } from '../base/file-names.ts'
+import { mayMatterInGo } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { ITEMS_LIMIT, listFirstTexts } from '../base/wording.ts'
@@ -125,12 +125,12 @@ export function writeTextFile(file: TextFile, text: string): string | undefined 
   }
 }
 
-/** The Go files that can have markers. Each is read alone, so that the others take no memory. */
+/** The Go files that may matter. Each is read alone, so that the others take no memory. */
 export async function readMarkerFiles(files: readonly InputFile[], terminal: Terminal): Promise<TextFile[]> {
   const withMarkers: TextFile[] = []
   for (const file of iterateWithProgress(files, 'Reading Go files', terminal)) {
     const { read } = await readInputFiles([file], { ...terminal, progress: () => {} })
-    withMarkers.push(...read.filter(({ text }) => mayHaveGoMarkers(text)))
+    withMarkers.push(...read.filter(({ text }) => mayMatterInGo(text)))
   }
   return withMarkers
 }

@@ -13,6 +13,7 @@ import { runSync } from '../base/task.ts'
 import { createSnapshot, type Snapshot, withAllFiles } from '../workspace/snapshot.ts'
 import { fileOfText } from '../workspace/source-file.ts'
 import { allowInputs } from './allow/allow.ts'
+import { withPermissionFixes } from './allow/permission-fix.ts'
 import { checkSnapshot } from './check/diagnostics.ts'
 import { diffSnapshots } from './diff/diff.ts'
 import { listDeployments } from './query/deployments.ts'
@@ -47,7 +48,10 @@ function createWorkspaceApi(snapshot: Snapshot, defaults: WorkspaceOptions): Wor
       return createWorkspaceApi(snapshot.withFiles([[uri, file]]), defaults)
     },
     deployments: () => runSync(listDeployments(snapshot, defaults)),
-    check: options => checkSnapshot(snapshot, { ...defaults, ...options }),
+    check: given => {
+      const options = { ...defaults, ...given }
+      return withPermissionFixes(checkSnapshot(snapshot, options), snapshot, options)
+    },
     explain: (request, options) => explainInput(request, snapshot, { ...defaults, ...options }),
     allow: (requests, options) => allowInputs([requests].flat(), snapshot, { ...defaults, ...options }),
     permissions: (who, options) => runSync(listPermissions(who, snapshot, { ...defaults, ...options })),

@@ -17,7 +17,7 @@ import {
   RegistrationRequest,
   WatchKind,
 } from 'vscode-languageserver'
-import { isGoFile, MANIFESTS_GLOB } from '../base/file-names.ts'
+import { GO_FILES_GLOB, isGoFile, MANIFESTS_GLOB } from '../base/file-names.ts'
 import { once } from '../base/memoize.ts'
 import { createDiagnosticsPublisher, type Publisher } from './diagnostics/diagnostics.ts'
 import { isConfigurationUri } from './files/shared-uris.ts'
@@ -201,7 +201,7 @@ function handleBackgroundResults(connection: Connection, session: Session, updat
 /** The server watches manifests, the configuration, Go files for their kubebuilder markers, and deleted folders. */
 const WATCHED_FILES: FileSystemWatcher[] = [
   { globPattern: MANIFESTS_GLOB },
-  { globPattern: '**/*.go' },
+  { globPattern: GO_FILES_GLOB },
   { globPattern: '**/*', kind: WatchKind.Delete },
 ]
 

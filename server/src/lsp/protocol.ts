@@ -64,11 +64,10 @@ export interface EditedFile {
   edits: TextEdit[]
 }
 
-/** A fix for a problem in a Go file. `before` is the saved text, which the edits are for. */
+/** A fix for a problem in a Go file. It can also edit a role. `before` is the text that a file's edits are for. */
 export interface MarkerFix {
   title: string
-  before: string
-  edits: TextEdit[]
+  files: { uri: string; before: string; edits: TextEdit[] }[]
 }
 
 /** The fixes for the problems on the lines of a range. The client has to compare its text with `before`. */

@@ -36,7 +36,7 @@ export function toProblem(
   findRisks: FindFixRisks,
   choose: ChooseFixes,
 ): Problem {
-  const { rule, severity, message, at, apiServer, related, tags, request, fixes: plans = [] } = finding
+  const { rule, severity, message, at, apiServer, related, tags, request, missingRequests, fixes: plans = [] } = finding
   const path = formatPlace(object.outerPath, at)
   const problem: Omit<Problem, 'fixes'> = {
     rule,
@@ -54,6 +54,7 @@ export function toProblem(
   if (related) problem.related = related.map(place => toRelated(place, object, toRange))
   if (tags) problem.tags = [...tags]
   if (request !== undefined) problem.request = request
+  if (missingRequests) problem.missingRequests = missingRequests
   return addLazyFixes(problem, () =>
     choose(plans.flatMap(plan => toFix(object, plan))).map(fix => withFixSafety(fix, findRisks)),
   )

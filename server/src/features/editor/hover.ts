@@ -91,7 +91,7 @@ function schemaHover(
 }
 
 /** Markdown about a place in the file, and its range. */
-interface Hover {
+export interface Hover {
   markdown: string
   range: Range
 }

@@ -1,4 +1,4 @@
-/** The problems in Go files: markers without effect, and markers that the generated role does not have yet. */
+/** The problems in Go files: markers without effect, markers that the generated role lacks, and calls without a permission. */
 
 import type { Finding } from '../../analyzers/finding.ts'
 import { analyzerById } from '../../analyzers/index.ts'
@@ -28,6 +28,7 @@ import { fileOfText } from '../../workspace/source-file.ts'
 import type { Change } from '../../yaml/change.ts'
 import type { SpanEdit } from '../../yaml/edit/span-edit.ts'
 import { checkPolicy } from '../check/object-findings.ts'
+import { findRecorderProblems } from './event-recorder.ts'
 import {
   type GeneratedRole,
   type LocatedMarker,
@@ -47,18 +48,20 @@ export const DEAD_ENTRY_RULES: readonly string[] = [
 
 /** The problems of all Go files of a snapshot. Their ranges count from the start of their files. */
 export function goFileProblems(snapshot: Snapshot, options: CheckOptions): Problem[] {
-  const markers = snapshot.memo(listMarkers)
-  if (markers.length === 0) return []
-  const mistakes = findMistakes(snapshot, options)
-  const isCorrect = (located: LocatedMarker) => !mistakes.some(mistake => mistake.located === located)
-  const outdated = snapshot.memo(listGeneratedRoles).flatMap(generated => findOutdated(generated, isCorrect, snapshot))
-  return [
-    ...mistakes.map(({ located, mistake }) => toProblem('rbac/marker-without-effect', located, mistake)),
-    ...outdated,
-  ]
+  return [...findMarkerProblems(snapshot, options), ...findRecorderProblems(snapshot, options)]
     .filter(problem => !isDisabled(problem, snapshot))
     .flatMap(problem => applyConfiguredSeverity(problem, options))
     .sort((a, b) => a.range.start.line - b.range.start.line)
+}
+
+function findMarkerProblems(snapshot: Snapshot, options: CheckOptions): Problem[] {
+  if (snapshot.memo(listMarkers).length === 0) return []
+  const mistakes = findMistakes(snapshot, options)
+  const isCorrect = (located: LocatedMarker) => !mistakes.some(mistake => mistake.located === located)
+  return [
+    ...mistakes.map(({ located, mistake }) => toProblem('rbac/marker-without-effect', located, mistake)),
+    ...snapshot.memo(listGeneratedRoles).flatMap(generated => findOutdated(generated, isCorrect, snapshot)),
+  ]
 }
 
 /** Whether a comment disables a problem of a marker. The comments are those of YAML, with "//" in place of "#". */

@@ -25,7 +25,7 @@ import {
 } from './generated-roles.ts'
 
 /** What the markers of a role lack of some rules, each part with the marker that it belongs next to. */
-function planMarkers(rules: readonly GrantedRule[], { markers }: GeneratedRole) {
+function planMarkers(rules: readonly GrantedRule[], { markers }: Pick<GeneratedRole, 'markers'>) {
   const isMarked = createGrantTest(rulesOfMarkers(markers))
   const perFile = groupBy(markers, ({ file }) => file)
   const countIn = ({ file }: LocatedMarker) => perFile.get(file)?.length ?? 0
@@ -40,7 +40,7 @@ function planMarkers(rules: readonly GrantedRule[], { markers }: GeneratedRole) 
   })
 }
 
-export const editMarkers = (rules: readonly GrantedRule[], generated: GeneratedRole): FileEdit[] =>
+export const editMarkers = (rules: readonly GrantedRule[], generated: Pick<GeneratedRole, 'markers'>): FileEdit[] =>
   planMarkers(rules, generated).map(({ rule, neighbor: { file, marker } }) => ({
     uri: file.uri,
     ...addToMarkers(rule, marker, file.text()),

@@ -1,5 +1,5 @@
 import { type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
-import { isGoFile, isManifestFileName, mayBeDataFile, mayHaveGoMarkers } from '../../base/file-names.ts'
+import { isGoFile, isManifestFileName, mayBeDataFile, mayMatterInGo } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import { formatCount } from '../../base/wording.ts'
@@ -148,7 +148,7 @@ export function toSourceFile(
   { isValues, isForKustomize }: FileUse,
 ): { file: SourceFile; countsAs?: 'manifest' | 'data' } {
   const text = typeof content === 'string' ? content : ''
-  if (isGoFile(uri) && mayHaveGoMarkers(text)) return { file: savedFile(uri, text, 'none'), countsAs: 'data' }
+  if (isGoFile(uri) && mayMatterInGo(text)) return { file: savedFile(uri, text, 'none'), countsAs: 'data' }
   const isInChart = charts.chartFileOf(uri) !== undefined
   const hasObjects =
     (isForKustomize || isManifestFileName(uri)) &&

@@ -6,7 +6,7 @@ import {
   isGoSource,
   isManifestFileName,
   isSkippedFolder,
-  mayHaveGoMarkers,
+  mayMatterInGo,
 } from '../../base/file-names.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
@@ -152,7 +152,7 @@ export function createFileStore(
     groupOf(uri).put(uri, belongsInGroup(uri) ? kept : undefined)
     for (const group of groupsWithValuesFile(uri)) group.put(uri, kept)
     if (isKustomization(uri) && !hasOwnGroup(uri)) kustomizeFiles.putKustomization(uri, groupOf(uri).fileAt(uri))
-    if (file && isGoFile(uri) && mayHaveGoMarkers(file.text())) markerFiles.add(uri)
+    if (file && isGoFile(uri) && mayMatterInGo(file.text())) markerFiles.add(uri)
     else markerFiles.delete(uri)
   }
 
@@ -169,7 +169,7 @@ export function createFileStore(
   }
 
   /**
-   * Reads a saved Go file, keeps it if it may have kubebuilder markers, and returns whether the kept text has changed.
+   * Reads a saved Go file, keeps it if it may matter, and returns whether the kept text has changed.
    * Before any role was read, it only remembers the URI for later.
    */
   async function readGoFile(uri: string): Promise<boolean> {
@@ -179,7 +179,7 @@ export function createFileStore(
       return false
     }
     const saved = await files.read(uri)
-    const file = saved && mayHaveGoMarkers(saved.text()) ? saved : undefined
+    const file = saved && mayMatterInGo(saved.text()) ? saved : undefined
     if (file?.text() === fileAt(uri)?.text()) return false
     putInGroups(uri, file)
     return true

@@ -9,13 +9,14 @@ import { AUDIT_LEVELS } from '../../api/explanation.ts'
 import type { Range, TextEdit } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
+import { PERMISSION_FIX_TITLE } from '../../features/allow/permission-fix.ts'
 import { refactoringsAt } from '../../features/editor/refactorings.ts'
 import { FIX_ALL } from '../capabilities.ts'
 import { streamLineText } from '../convert.ts'
 import { findProblemsInRange, type LocatedProblem } from '../diagnostics/problems-at.ts'
 import { moveRange } from '../diagnostics/to-diagnostic.ts'
 import { isNonNegativeInteger, isObject, readRangeParam, readRangeValue } from '../params.ts'
-import { findBestAllowEdit } from '../questions/allow.ts'
+import { findBestAllowEdit, findPermissionEdit } from '../questions/allow.ts'
 import type { OpenText } from '../session.ts'
 import { collectSafeEdits } from './safe-edits.ts'
 import { createSuppressionEdit } from './suppress.ts'
@@ -148,6 +149,7 @@ function* listQuickFixes(text: OpenText, range: Range): Task<PendingAction[]> {
   const fixes = problems.flatMap(located => [
     ...offerToMeetExpectation(text, located),
     ...offerRuleFixes(located),
+    ...offerPermissionFix(text, located),
     ...offerExplanation(text, located),
   ])
   // An editor applies the preferred fix with one key, so only the first one keeps that mark.
@@ -168,6 +170,13 @@ const offerRuleFixes = (located: LocatedProblem): PendingAction[] =>
     preferred,
     edits: () => flatMapTask(edits, edit => [toFileEdit(edit, located)]),
   }))
+
+function offerPermissionFix(text: OpenText, located: LocatedProblem): PendingAction[] {
+  const { missingRequests } = located.problem
+  if (!missingRequests) return []
+  const search = () => findPermissionEdit(text, missingRequests)
+  return [{ ...createQuickFix(PERMISSION_FIX_TITLE, located), preferred: true, search }]
+}
 
 /**
  * Offers "Show why" for a problem that is about a request. Only the extension has the command that shows an

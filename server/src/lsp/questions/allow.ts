@@ -1,14 +1,17 @@
 /** Edits that allow a request, or log it at a level, as edits of the lines that the client has. */
 import { diffArrays } from 'diff'
 import { CreateFile, LSPErrorCodes, type TextEdit, type WorkspaceEdit } from 'vscode-languageserver'
+import type { Allowance } from '../../api/allow.ts'
 import { withPeriod } from '../../api/answer-notes.ts'
 import { AUDIT_LEVELS } from '../../api/explanation.ts'
+import type { ApiRequest } from '../../api/request.ts'
 import type { Task } from '../../base/task.ts'
 import { allowRequests } from '../../features/allow/allow.ts'
 import { logRequest } from '../../features/allow/log.ts'
 import { formatEditTitleComment, formatObjectsToApply, formatSideEffectsComment } from '../../output/edit-comments.ts'
 import { parseRequest } from '../../request/parse-request.ts'
 import { getOpenRequestFiles } from '../../workspace/request-files.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { PositionEncoding } from '../convert.ts'
 import { splitLinesWithBreaks } from '../edited-text.ts'
 import { readOptionalTextParam, readTextParam } from '../params.ts'
@@ -26,7 +29,6 @@ export const handleAllow = async (text: OpenText, params: unknown): Promise<Task
  * level.
  */
 function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<AllowResult> {
-  const { encoding } = text.session.client
   const files = getOpenRequestFiles(snapshot, options)
   const parsed = parseRequest(readTextParam(params, 'request'), files, options.namespace, options.kubernetesVersion)
   if ('problem' in parsed) return { edits: [], reason: parsed.problem.message }
@@ -38,8 +40,19 @@ function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, pa
   const search = level
     ? logRequest(snapshot, auditPolicy, parsed.requests, level, options)
     : allowRequests(parsed.requests, snapshot, options)
-  const { edits, remaining, advice = [] } = yield* search
-  const nothingToDo = level ? `The request already has level ${level}.` : 'Nothing in the files denies the request.'
+  const nothingToDo = level ? `The request already has level ${level}.` : NOT_DENIED
+  return toAllowResult(yield* search, snapshot, text.session.client.encoding, nothingToDo)
+}
+
+const NOT_DENIED = 'Nothing in the files denies the request.'
+
+/** `nothingToDo` is the reason if there is no edit, and no request stays denied. */
+function toAllowResult(
+  { edits, remaining, advice = [] }: Allowance,
+  snapshot: Snapshot,
+  encoding: PositionEncoding,
+  nothingToDo: string,
+): AllowResult {
   const reasons = remaining.map(({ request, reason }) => `No edit for ${request}. ${withPeriod(reason)}`)
   return {
     edits: edits.map((edit, index) => ({
@@ -97,9 +110,21 @@ function computeLineEdits(oldText: string, newText: string, encoding: PositionEn
  * why.
  */
 export function* findBestAllowEdit(text: OpenText, params: unknown): Task<WorkspaceEdit | Error> {
-  const { client, documents, workspace } = text.session
-  const context = currentQueryContext(text, workspace.current(text.uri).snapshot)
-  const { edits, reason } = yield* findAllowEdits(context, text, params)
+  const context = currentQueryContext(text, text.session.workspace.current(text.uri).snapshot)
+  return toBestWorkspaceEdit(yield* findAllowEdits(context, text, params), text)
+}
+
+/** Finds the edit of the quick fix for a missing permission. */
+export function* findPermissionEdit(text: OpenText, requests: readonly ApiRequest[]): Task<WorkspaceEdit | Error> {
+  const { snapshot, options } = currentQueryContext(text, text.session.workspace.current(text.uri).snapshot)
+  const allowance = yield* allowRequests(requests, snapshot, options)
+  return toBestWorkspaceEdit(toAllowResult(allowance, snapshot, text.session.client.encoding, NOT_DENIED), text)
+}
+
+function toBestWorkspaceEdit(
+  { edits, reason }: AllowResult,
+  { session: { client, documents } }: OpenText,
+): WorkspaceEdit | Error {
   const canApply = ({ before }: EditedFile) => before !== undefined || client.createsFiles
   const files = edits.find(({ objects, files }) => !objects && files.every(canApply))?.files
   if (!files)

@@ -3,7 +3,7 @@
  * because it belongs to another language server.
  */
 import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from 'vscode-languageserver'
-import type { Problem } from '../../api/problem.ts'
+import type { Fix, Problem } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { goFileProblems } from '../../features/markers/go-problems.ts'
 import { limitDiagnostics } from '../diagnostics/most-diagnostics.ts'
@@ -67,12 +67,19 @@ async function findProblemsInGroup({ workspace, scopes }: Session, group: string
 /** Answers whichrule/markerFixes. */
 export function handleMarkerFixes({ uri, fileContext: { snapshot }, options }: OpenText, params: unknown): MarkerFix[] {
   const { start, end } = readRangeParam(params)
-  const before = snapshot.files.get(uri)?.text()
-  if (before === undefined) return []
+  const toEditedFiles = ({ edits }: Fix) =>
+    Array.from(
+      groupBy(edits, edit => edit.uri),
+      ([editedUri, fileEdits]) => ({
+        uri: editedUri,
+        before: snapshot.files.get(editedUri)?.text() ?? '',
+        edits: fileEdits.map(({ range, newText }) => ({ range, newText })),
+      }),
+    )
   return goFileProblems(snapshot, options)
     .filter(
       problem => problem.uri === uri && problem.range.start.line <= end.line && start.line <= problem.range.end.line,
     )
     .flatMap(({ fixes }) => fixes)
-    .map(({ title, edits }) => ({ title, before, edits: edits.map(({ range, newText }) => ({ range, newText })) }))
+    .map(fix => ({ title: fix.title, files: toEditedFiles(fix) }))
 }

@@ -232,7 +232,7 @@ const findOverrideFiles = (folder: string, name: string, { project }: Context): 
   ['', `-${name}`].flatMap(end => project.fileAt(`${toFolderPrefix(folder)}.argocd-source${end}.yaml`) ?? [])
 
 /**
- * Only the fields that Argo CD's image updater writes are understood: Helm's parameters, and images, which change no answer.
+ * Only the fields that Argo CD's image updater writes are understood: Helm's parameters, and images, which are ignored.
  */
 const readOverride = memoizeByObject(({ text }: SourceFile) => {
   const { root, problems } = parseDocument(text())

@@ -23,6 +23,7 @@ import { replaceScalars } from '../gitops/replace-scalars.ts'
 import type { Project } from '../project.ts'
 import { listGeneratorFiles, withGeneratedResources } from './generators.ts'
 import { inflateCharts } from './helm-charts.ts'
+import { listImageChanges, withChangedImages } from './images.ts'
 import { formatFolderTitle, type Kustomization, PATCHES, resolvePath } from './kustomization.ts'
 import { renameResource } from './names.ts'
 import { finishBuild } from './output.ts'
@@ -98,10 +99,12 @@ function readChanges(kustomization: Kustomization, project: Project, transformer
         return (resource: Resource) => apply(resource, patch, kustomization.folder)
       }),
     )
+  const images = listImageChanges(kustomization)
   const first = [
     ...stepsOf(BEFORE_NAMES),
     (resource: Resource) => renameResource(resource, kustomization),
     ...stepsOf(AFTER_NAMES),
+    (resource: Resource) => withChangedImages(resource, images),
   ]
   const last = stepsOf(AFTER_REPLACEMENTS)
   return {

@@ -38,7 +38,7 @@ export function isPatchTarget(
 }
 
 /** Whether the regular expression of a patch target matches one of the texts as a whole; undefined if it is invalid. */
-function matchesPattern(pattern: string, texts: readonly string[]): boolean | undefined {
+export function matchesPattern(pattern: string, texts: readonly string[]): boolean | undefined {
   if (pattern === '') return true
   if (/^[\w:-]+$/.test(pattern)) return texts.includes(pattern)
   if (hasPlaceholder(pattern)) return undefined

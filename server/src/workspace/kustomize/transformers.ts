@@ -1,19 +1,20 @@
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { readImageChange, withChangedImages } from './images.ts'
 import { withMetadata } from './labels.ts'
 import { applyNamespaceTransformer } from './namespace-transformer.ts'
 import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
 import { isPatchTarget } from './target.ts'
 
-/** They change images, the number of replicas and the names of generated objects, unless they are told other fields. */
-const TRANSFORMERS_WITHOUT_EFFECT = ['ImageTagTransformer', 'ReplicaCountTransformer', 'HashTransformer']
+/** They only change the number of replicas and the names of generated objects, unless they are told other fields. */
+const TRANSFORMERS_WITHOUT_EFFECT = ['ReplicaCountTransformer', 'HashTransformer']
 const METADATA_TRANSFORMERS = new Map([
   ['LabelTransformer', 'labels'],
   ['AnnotationsTransformer', 'annotations'],
 ])
 
 /**
- * Applies an item of "transformers" to a resource. Only namespaces, labels and annotations are applied. Any other one that can
+ * Applies an item of "transformers" to a resource. Only namespaces, images, labels and annotations are applied. Any other one that can
  * matter is an unknown change.
  */
 export function applyTransformer(resource: Resource, { root }: Patch, folder: string): Resource {
@@ -21,8 +22,11 @@ export function applyTransformer(resource: Resource, { root }: Patch, folder: st
   const [kind, target] = [transformer.text('kind'), transformer.struct('target')]
   if (target && isPatchTarget(target, resource) === false) return resource
   const specs = findFieldSpecs(resource, transformer, 'fieldSpecs')
-  if (TRANSFORMERS_WITHOUT_EFFECT.includes(kind))
-    return specs.some(spec => canSpecMatter(resource, spec)) ? withUnknownChange(resource, folder) : resource
+  if (kind === 'ImageTagTransformer' || TRANSFORMERS_WITHOUT_EFFECT.includes(kind)) {
+    if (specs.some(spec => canSpecMatter(resource, spec))) return withUnknownChange(resource, folder)
+    const imageTag = transformer.struct('imageTag')
+    return imageTag ? withChangedImages(resource, [readImageChange(imageTag)]) : resource
+  }
   if (kind === 'NamespaceTransformer' && transformer.text('apiVersion') === 'builtin')
     return applyNamespaceTransformer(
       resource,

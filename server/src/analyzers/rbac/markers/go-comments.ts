@@ -11,6 +11,13 @@ export interface GoComment extends Span {
 /** Each alternative also ends at the end of the text, so an unclosed string cannot make the search start again. */
 const TOKEN = /\/\/[^\r\n]*|\/\*[\s\S]*?(?:\*\/|$)|`[^`]*`?|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|[{}()]/g
 
+/** Replaces comments with spaces, and the content of strings too. Offsets stay the same, so a search only finds code. */
+export const blankCommentsAndStrings = (text: string): string =>
+  text.replace(TOKEN, token => {
+    if (token.length === 1) return token
+    return token.startsWith('/') ? ' '.repeat(token.length) : '"'.padEnd(token.length)
+  })
+
 const DECLARATION = /^(?:func|type|var|const|import)\b/
 
 export function findGoComments(text: string): GoComment[] {

@@ -1,0 +1,58 @@
+/** The fix for a missing permission is the best edit of `allow`. Unlike other fixes, it can be in another file than its problem. */
+
+import type { AllowOptions } from '../../api/allow.ts'
+import type { Fix, Problem } from '../../api/problem.ts'
+import type { ApiRequest } from '../../api/request.ts'
+import { once } from '../../base/memoize.ts'
+import { runSync } from '../../base/task.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import { rangeInFile } from '../markers/generated-roles.ts'
+import { allowRequests } from './allow.ts'
+
+export const PERMISSION_FIX_TITLE = 'Grant the missing permissions'
+
+/** Adds the fix to the problems that have `missingRequests`. Its edits are searched on first use, which can take seconds. */
+export function withPermissionFixes(
+  problems: readonly Problem[],
+  snapshot: Snapshot,
+  options: AllowOptions,
+): Problem[] {
+  return problems.map(problem => {
+    const { missingRequests, uri } = problem
+    if (!missingRequests) return problem
+    const findEdits = once(() => searchEdits(missingRequests, snapshot, { ...options, openFile: uri }))
+    const fix: Fix = {
+      title: PERMISSION_FIX_TITLE,
+      preferred: true,
+      safe: false,
+      risk: 'grant more',
+      get edits() {
+        return findEdits()
+      },
+    }
+    return { ...problem, fixes: [fix] }
+  })
+}
+
+/** A fix cannot create a file, so the result is empty if every edit needs a new file. */
+function searchEdits(requests: readonly ApiRequest[], snapshot: Snapshot, options: AllowOptions): Fix['edits'] {
+  const { edits } = runSync(allowRequests(requests, snapshot, options))
+  const best = edits.find(({ objects, files }) => !objects && files.every(({ uri }) => snapshot.files.has(uri)))
+  return (best?.files ?? []).flatMap(({ uri, text }) => {
+    const file = snapshot.files.get(uri)
+    return file ? toSingleEdit(file, text) : []
+  })
+}
+
+/** Replaces the part between the common start and the common end of the old and the new text. */
+function toSingleEdit(file: SourceFile, newText: string): Fix['edits'][number] {
+  const oldText = file.text()
+  const shorter = Math.min(oldText.length, newText.length)
+  let start = 0
+  while (start < shorter && oldText[start] === newText[start]) start++
+  let suffix = 0
+  while (start + suffix < shorter && oldText.at(-1 - suffix) === newText.at(-1 - suffix)) suffix++
+  const range = rangeInFile(file, { start, end: oldText.length - suffix })
+  return { uri: file.uri, range, newText: newText.slice(start, newText.length - suffix) }
+}
