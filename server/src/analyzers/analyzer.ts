@@ -8,7 +8,7 @@ import type { Workload } from '../cluster/workload.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { ObjectError } from '../request/object-error.ts'
-import { atValue } from '../yaml/path.ts'
+import { atValue, type Path } from '../yaml/path.ts'
 import { countExpandedValues } from '../yaml/size.ts'
 import type { MappingNode } from '../yaml/tree.ts'
 import type { CheckContext, ExplainContext } from './context.ts'
@@ -101,6 +101,8 @@ export interface Relations {
   checkWorkload?(workload: Workload, deployed: DeployedObjects, version: Minor): Finding[]
   /** The problems of a workload that depend on no other object. */
   checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
+  /** Markdown about the value at `path` of a workload. `deployed` is only called if there is something to say. */
+  hoverWorkload?(workload: Workload, path: Path, deployed: () => DeployedObjects, version: Minor): string | undefined
 }
 
 /** What kube-apiserver does when it stores an object. */

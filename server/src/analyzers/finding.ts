@@ -1,4 +1,5 @@
 import type { ApiServerVerdict, Preset, ProblemTag, Severity } from '../api/problem.ts'
+import type { ApiRequest } from '../api/request.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { FixPlan } from '../yaml/change.ts'
@@ -33,4 +34,6 @@ export interface Finding {
   fixes?: FixPlan[]
   /** See Problem. */
   request?: string
+  /** The denied requests that cause it, one for each missing verb. Its quick fix allows them. */
+  missingRequests?: readonly ApiRequest[]
 }

@@ -13,6 +13,7 @@ import { hasTemplateLabels } from './pod-labels.ts'
 import { readAccessObject, readAccountWithoutToken } from './read-access.ts'
 import { type CidrGroup, type ClusterNode, readCidrGroup, readClusterNode } from './read-addresses.ts'
 import { readCallerRoute } from './read-caller.ts'
+import { type DriverAttachment, readDriverAttachment } from './read-csi-driver.ts'
 import { type Definition, readCrd } from './read-definition.ts'
 import { readNamespace, withNameLabel } from './read-namespace.ts'
 import { readRoute } from './read-route.ts'
@@ -33,6 +34,7 @@ export interface ClusterPart {
   nodes: ClusterNode[]
   cidrGroups: CidrGroup[]
   storage: StorageObject[]
+  drivers: DriverAttachment[]
   access: AccessObject[]
   accountsWithoutToken: string[]
   tokenSecrets: AccountUse[]
@@ -58,6 +60,8 @@ export interface ManifestCluster {
   nodes: readonly ClusterNode[]
   cidrGroups: readonly CidrGroup[]
   storage: Storage
+  /** Only for the requirements of csi-attacher. */
+  drivers: readonly DriverAttachment[]
   access: readonly AccessObject[]
   /** The ServiceAccounts with automountServiceAccountToken: false, as in "shop/web". */
   accountsWithoutToken: readonly string[]
@@ -93,6 +97,7 @@ export const EMPTY_PART: ClusterPart = {
   nodes: [],
   cidrGroups: [],
   storage: [],
+  drivers: [],
   access: [],
   accountsWithoutToken: [],
   tokenSecrets: [],
@@ -113,6 +118,7 @@ export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObj
     nodes: objects.flatMap(object => readClusterNode(object) ?? []),
     cidrGroups: objects.flatMap(object => readCidrGroup(object) ?? []),
     storage: objects.flatMap(object => readStorageObject(object) ?? []),
+    drivers: objects.flatMap(object => readDriverAttachment(object) ?? []),
     access: objects.flatMap(object => readAccessObject(object) ?? []),
     accountsWithoutToken: objects.flatMap(object => readAccountWithoutToken(object) ?? []),
     tokenSecrets: objects.flatMap(object => readTokenSecret(object) ?? []),
@@ -160,6 +166,7 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     nodes: collect(part => part.nodes),
     cidrGroups: collect(part => part.cidrGroups),
     storage: buildStorage(collect(part => part.storage)),
+    drivers: collect(part => part.drivers),
     access: collect(part => part.access),
     accountsWithoutToken: collect(part => part.accountsWithoutToken),
     tokenSecrets: collect(part => part.tokenSecrets),

@@ -14,6 +14,9 @@ const mistakes = (name: string, options: CheckOptions = {}): string[] =>
 
 const said = (problems: readonly Problem[]): string[] => problems.map(({ rule, severity }) => `${severity} ${rule}`)
 
+it('the upgraded sidecar lacks a permission', () =>
+  assert.deepEqual(mistakes('sidecar.yaml'), ['warning rbac/missing-permission']))
+
 describe('the rollout of tokens in secrets', () => {
   it('has five steps', () => assert.equal(steps.length, 5))
 

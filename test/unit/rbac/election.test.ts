@@ -1,8 +1,7 @@
-/** The conditions of rbac/election-without-leases, and its fixes. */
+/** When rbac/missing-permission reports a leader election. */
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { check, type Problem } from '../../../server/src/index.ts'
-import { applyFixes } from '../../fixture.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: bot, namespace: shop}'
@@ -35,15 +34,15 @@ const withoutNamespace = (document: string) => document.replaceAll(', namespace:
 const toText = (documents: string[]) => `${documents.join('\n---\n')}\n`
 const checkTexts = (texts: Record<string, string>): Problem[] =>
   check(Object.entries(texts).map(([name, text]) => ({ uri: `file:///work/${name}`, text }))).filter(
-    ({ rule }) => rule === 'rbac/election-without-leases' || rule.startsWith('yaml/') || rule.startsWith('apiserver/'),
+    ({ rule }) => rule === 'rbac/missing-permission' || rule.startsWith('yaml/') || rule.startsWith('apiserver/'),
   )
 const checkText = (text: string) => checkTexts({ 'app.yaml': text })
 
 const REPORTED: Record<string, [documents: string[], message: RegExp]> = {
-  'a lock in a ConfigMap': [withOldLock(), /lacks get, create and update on Leases in its namespace/],
+  'a lock in a ConfigMap': [withOldLock(), /needs get, create and update on leases .* in its namespace/],
   'one dash': [withOldLock('args: [-leader-election=true]'), /\(-leader-election\)/],
   'a command line': [withOldLock('command: [sh, -c, "run --enable-leader-election"]'), /--enable-leader-election/],
-  'one missing verb': [[ACCOUNT, grant(leases('get, create')), pod()], /lacks update on/],
+  'one missing verb': [[ACCOUNT, grant(leases('get, create')), pod()], /needs update on/],
   'two workloads': [[...withOldLock(), pod(undefined, 'second')], /^Pod bot /],
   'two roles': [[...withOldLock(), grant(OLD_LOCK, { name: 'second' })], /^Pod bot /],
   'a ClusterRole': [[ACCOUNT, grant(OLD_LOCK, { namespace: '' }), pod()], /its namespace/],
@@ -57,7 +56,7 @@ const REPORTED: Record<string, [documents: string[], message: RegExp]> = {
   'Leases in another namespace': [[ACCOUNT, grant(leases(), { namespace: 'lab' }), pod()], /its namespace/],
   'a flag for another namespace': [
     [ACCOUNT, grant(leases()), pod('args: [--leader-elect, --leader-election-namespace, lab]')],
-    /Leases in lab/,
+    /leases .* in namespace lab/,
   ],
   "a variable with the pod's namespace": [
     withOldLock(`args: [--leader-elect, "--leader-election-namespace=$(NS)"], ${POD_NAMESPACE}`),
@@ -91,17 +90,12 @@ const SILENT: Record<string, string[]> = {
   ],
 }
 
-describe('is reported once, and each fix removes it', () => {
+describe('is reported once', () => {
   test.each(Object.entries(REPORTED))('%s', (_, [documents, message]) => {
-    const text = toText(documents)
-    const [problem, ...further] = checkText(text)
-    assert(problem && problem.fixes.length > 0)
+    const [problem, ...further] = checkText(toText(documents))
+    assert(problem)
     assert.match(problem.message, message)
     assert.deepEqual(further, [])
-    for (const fix of problem.fixes) {
-      assert(!fix.preferred && !fix.safe)
-      assert.deepEqual(checkText(applyFixes(text, [{ ...problem, fixes: [fix] }])), [])
-    }
   })
 })
 

@@ -15,9 +15,11 @@ import { listUserPermissions } from './permissions/permissions.ts'
 import { createRbacContext, type RbacContext } from './rbac-context.ts'
 import { readRbacRequestBody } from './read.ts'
 import { findRbacReferences } from './references.ts'
+import { hoverRequirements } from './requirements/hover.ts'
 import { findRbacRisks } from './risks.ts'
 import { annotationsOnWorkload } from './rules/annotation-without-effect.ts'
 import { rules } from './rules/index.ts'
+import { checkRequiredPermissions } from './rules/missing-permission.ts'
 import { isGuardedObject, readGuardedObject } from './sdewan/guarded-object.ts'
 import { resolveBucketNames } from './sdewan/names.ts'
 import { removeSupersededFindings } from './sdewan/superseded.ts'
@@ -59,6 +61,8 @@ export default defineAnalyzer<RbacContext>({
   },
   relations: {
     partitionKey: () => '',
+    checkWorkload: checkRequiredPermissions,
+    hoverWorkload: hoverRequirements,
     checkWorkloadAlone: annotationsOnWorkload.run,
     references: findRbacReferences,
   },

@@ -1,6 +1,7 @@
 /** The edits that grant missing permissions to one user. */
 
 import type { ApiRequest, GrantedRule, Request } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { prefilter } from '../../../base/prefilter.ts'
 import { listAnd, withoutPeriod } from '../../../base/wording.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
@@ -31,6 +32,7 @@ import {
 import { findMissingPermissions } from './needed.ts'
 import { buildNewRoleRemedy } from './new-role.ts'
 import { adviseToLimitProgram, assignRulesToRoles, type Need } from './program.ts'
+import { findSidecarNeeds, type SidecarNeeds } from './sidecar-needs.ts'
 import { buildSubjectRemedies } from './wrong-subject.ts'
 
 const NO_USER = 'It names no user. Add one with --as'
@@ -63,11 +65,13 @@ export function findPermissionObstacle(
   const grantee = { user, groups: first.permission.groups, namespace, index }
   const grant = createGrant(grantee, context)
   const advice = adviseToLimitProgram(first.permission, grantee)
+  const sidecarNeeds = findSidecarNeeds(needs, grantee, context)
   const remedies = [
     ...buildSubjectRemedies(first.permission, grantee, context.cluster),
+    ...(sidecarNeeds ? remediesForSidecar(sidecarNeeds, grantee, context) : []),
     ...(parseServiceAccountUser(user) ? remediesForProgram(needs, grantee, grant) : []),
     ...remediesForRequests(needs, grantee, grant),
-  ].map(remedy => ({ ...remedy, advice }))
+  ].map(remedy => ({ advice, ...remedy }))
   return { ...obstacle, remedies, isPromising: text => needs.some(({ permission }) => mayGrant(text, permission)) }
 }
 
@@ -93,6 +97,36 @@ function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: Gra
     ...(forNewRole && widerRole ? grant.inRoles([{ role: widerRole, rules }]) : []),
   ]
 }
+
+/** A sidecar can lack permissions both in all namespaces and in its own, so one remedy can change several roles. */
+function remediesForSidecar({ needs, reason }: SidecarNeeds, grantee: Grantee, context: ExplainContext): Remedy[] {
+  const grant = createGrant({ ...grantee, namespace: '' }, context)
+  const assigned = [...groupBy(needs, ({ permission }) => permission.namespace)].flatMap(([namespace, inScope]) =>
+    Array.from(assignRulesToRoles(inScope, { ...grantee, namespace }), ([role, rules]) => ({ namespace, role, rules })),
+  )
+  const rulesOf = (parts: typeof assigned) => parts.flatMap(({ rules }) => rules)
+  const inNewRoles = (parts: typeof assigned) =>
+    Array.from(
+      groupBy(parts, ({ namespace }) => namespace),
+      ([namespace, inScope]) => grant.inNewRole(rulesOf(inScope), namespace),
+    )
+  const byRole = groupBy(assigned, ({ role }) => role)
+  const extensions = [...byRole].flatMap(([role, parts]) => (role ? { role, rules: rulesOf(parts) } : []))
+  const newRoles = inNewRoles(byRole.get(undefined) ?? [])
+  const withExistingRoles = grant.inRoles(extensions).map(remedy => [remedy, ...newRoles])
+  return [...withExistingRoles, inNewRoles(assigned)].map(parts => ({
+    ...joinRemedies(parts),
+    isUsual: true,
+    advice: reason,
+  }))
+}
+
+const joinRemedies = (parts: readonly Remedy[]): Remedy => ({
+  title: parts.map(({ title }) => title).join('. '),
+  edits: parts.flatMap(({ edits }) => edits),
+  danger: parts.find(({ danger }) => danger)?.danger,
+  isStated: change => parts.some(({ isStated }) => isStated?.(change)),
+})
 
 /** These grant exactly what is missing. A person is also offered the same without the names of the objects. */
 function remediesForRequests(needs: readonly Need[], grantee: Grantee, grant: Grant): Remedy[] {

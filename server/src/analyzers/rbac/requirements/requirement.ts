@@ -16,18 +16,25 @@ export interface Requirement {
 }
 
 /** "csi-provisioner 5 needs patch on persistentvolumes. Deleted volumes stay Terminating." */
-export function formatMissingRequirements(program: string, missing: readonly Requirement[]): string {
-  const permissions = [...new Set(missing.map(formatRequirement))]
+export function formatMissingRequirements(
+  program: string,
+  missing: readonly Requirement[],
+  ownNamespace?: string,
+): string {
+  const permissions = [...new Set(missing.map(requirement => formatRequirement(requirement, ownNamespace)))]
   const consequences = [...new Set(missing.map(({ consequence }) => consequence))]
   return `${program} needs ${joinPermissions(permissions)}. ${consequences.join(' ')}`
 }
 
-/** "get on pods in namespace storage" */
-export const formatRequirement = ({ rule, scope }: Requirement): string =>
-  scope === 'cluster' ? permissionsInWords(rule) : `${permissionsInWords(rule)} in namespace ${scope.namespace}`
+/** "get on pods in its namespace" */
+export function formatRequirement({ rule, scope }: Requirement, ownNamespace?: string): string {
+  if (scope === 'cluster') return permissionsInWords(rule)
+  const place = scope.namespace === ownNamespace ? 'its namespace' : `namespace ${scope.namespace}`
+  return `${permissionsInWords(rule)} in ${place}`
+}
 
 /** Uses semicolons if a permission is itself a list. */
-export function joinPermissions(permissions: readonly string[]): string {
+function joinPermissions(permissions: readonly string[]): string {
   const hasList = permissions.some(permission => permission.includes(' and '))
   return hasList ? permissions.join('; ') : listAnd(permissions)
 }

@@ -6,10 +6,10 @@ import aggregationLabel from './aggregation-label.ts'
 import clusterScopedInRole from './cluster-scoped-in-role.ts'
 import deadUrl from './dead-url.ts'
 import defaultServiceAccount from './default-service-account.ts'
-import electionWithoutLeases from './election-without-leases.ts'
 import escalatingGrant from './escalating-grant/rule.ts'
 import grantedToEverybody from './granted-to-everybody.ts'
 import literalWildcard from './literal-wildcard.ts'
+import missingPermission from './missing-permission.ts'
 import namespaceWithoutEffect from './namespace-without-effect.ts'
 import noEffect from './no-effect.ts'
 import resourceNamesNameless from './resource-names-nameless.ts'
@@ -28,10 +28,10 @@ export const rbacRules: readonly Rule<RbacContext>[] = [
   withDeadEntryCaveat(clusterScopedInRole),
   withDeadEntryCaveat(deadUrl),
   defaultServiceAccount,
-  electionWithoutLeases,
   escalatingGrant,
   grantedToEverybody,
   literalWildcard,
+  missingPermission,
   namespaceWithoutEffect,
   noEffect,
   resourceNamesNameless,

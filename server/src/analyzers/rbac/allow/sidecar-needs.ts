@@ -1,0 +1,45 @@
+/** A sidecar that got a 403 would get the next one right after the edit, so it gets all that it lacks at once. */
+
+import { distinctBy } from '../../../base/distinct-by.ts'
+import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/normalize.ts'
+import type { ExplainContext } from '../../context.ts'
+import { type ComparedPermission, joinIntoRequirements } from '../requirements/compare.ts'
+import { listAccountDenials } from '../requirements/denials.ts'
+import { formatMissingRequirements } from '../requirements/requirement.ts'
+import type { Grantee } from './grantee.ts'
+import type { Need } from './program.ts'
+
+export interface SidecarNeeds {
+  /** The requested permissions and the further ones, each in the scope in which the sidecar needs it. */
+  needs: Need[]
+  /** Sentences that say why there are further ones. */
+  reason: string
+}
+
+/** Returns undefined unless a sidecar needs one of the requested permissions, and lacks others too. */
+export function findSidecarNeeds(
+  requested: readonly Need[],
+  { user, index }: Grantee,
+  { cluster, version }: ExplainContext,
+): SidecarNeeds | undefined {
+  const isRequested = ({ request }: ComparedPermission) =>
+    requested.some(({ permission }) => covers(toAuthorizationAttributes(request), permission))
+  const denials = listAccountDenials(user, { index, cluster }, version).filter(
+    ({ program, missing }) => !program.isGeneric && missing.some(isRequested) && !missing.every(isRequested),
+  )
+  if (denials.length === 0) return undefined
+  const required = distinctBy(
+    denials.flatMap(({ missing }) => missing.map(({ request }) => request)),
+    request => JSON.stringify(request),
+  ).map((request): Need => ({ request, permission: toAuthorizationAttributes(request) }))
+  const others = requested.filter(need => !required.some(({ permission }) => covers(permission, need.permission)))
+  const reasons = denials.map(({ program, missing, workload }) => {
+    const further = joinIntoRequirements(missing.filter(permission => !isRequested(permission)))
+    return formatMissingRequirements(`${program.name} also`, further, workload.namespace)
+  })
+  return { needs: [...others, ...required], reason: [...new Set(reasons)].join(' ') }
+}
+
+const covers = (required: RequestAttributes, requested: RequestAttributes): boolean =>
+  (['verb', 'apiGroup', 'resource', 'subresource'] as const).every(key => required[key] === requested[key]) &&
+  ['', requested.namespace].includes(required.namespace)

@@ -1,0 +1,33 @@
+/** A program that elects a leader needs a Lease. */
+
+import { expandVariable, hasKubeconfig, parseGoBool, readFlags } from '../../../cluster/read-flags.ts'
+import { LEASE_RULE } from '../names.ts'
+import type { ContainerContext, Program } from './program.ts'
+import type { Requirement } from './requirement.ts'
+
+const ELECTION_FLAG = /^--?(?:leader-elect|leader-election|enable-leader-election)$/
+const NAMESPACE_FLAG = /^--?leader-elect[a-z-]*-namespace$/
+
+const LEASE: Omit<Requirement, 'scope'> = {
+  rule: LEASE_RULE,
+  consequence: 'It never becomes the leader.',
+  source: 'client-go: tools/leaderelection/resourcelock/leaselock.go',
+  acceptsAnyName: true,
+}
+
+/** Returns the election of a container, if its namespace is known. Of repeated flags, the last one counts. */
+export function findLeaderElection({ container, containers, workload }: ContainerContext): Program | undefined {
+  const flags = readFlags(container)
+  const electionFlag = flags.findLast(({ name }) => ELECTION_FLAG.test(name))
+  if (!electionFlag || !parseGoBool(electionFlag.value ?? 'true') || containers.some(hasKubeconfig)) return undefined
+  const namespaceFlag = flags.findLast(({ name }) => NAMESPACE_FLAG.test(name))
+  const written = namespaceFlag?.value ?? namespaceFlag?.nextWord
+  const namespace = written ? expandVariable(written, container, workload.namespace) : workload.namespace
+  if (!namespace) return undefined
+  return {
+    name: `${workload.kind} ${workload.name} (${electionFlag.name})`,
+    path: electionFlag.path,
+    requirements: [{ ...LEASE, scope: { namespace } }],
+    isGeneric: true,
+  }
+}

@@ -1,0 +1,23 @@
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { readPodSpec } from '../../../cluster/read-pod-storage.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import { findCsiSidecar } from './csi-sidecars.ts'
+import { findLeaderElection } from './leader-election.ts'
+import type { Program, RequirementSource } from './program.ts'
+
+/** If several sources recognize a container, the first that misses a permission gives the warning its name and place. */
+const SOURCES: readonly RequirementSource[] = [findCsiSidecar, findLeaderElection]
+
+/** Lists the programs of each container that has any. */
+export function listProgramsByContainer(
+  workload: Workload,
+  cluster: () => ManifestCluster,
+  version: Minor,
+): Program[][] {
+  const spec = readPodSpec(workload)
+  const containers = [...spec.structs('containers'), ...spec.structs('initContainers')]
+  return containers
+    .map(container => SOURCES.flatMap(source => source({ container, containers, workload, version, cluster }) ?? []))
+    .filter(programs => programs.length > 0)
+}

@@ -1,0 +1,111 @@
+import { memoize } from '../../../base/memoize.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import { isSameObject } from '../../../objects/object.ts'
+import { formatRequest } from '../../../request/format-request.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../../access-lists/examples.ts'
+import type { DeployedObjects } from '../../deployed-objects.ts'
+import type { Finding } from '../../finding.ts'
+import { defineRule } from '../../rule.ts'
+import { indexDeployedRbac } from '../deployed-index.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import { joinIntoRequirements, userOfWorkload } from '../requirements/compare.ts'
+import { type Denial, listAccountDenials } from '../requirements/denials.ts'
+import { formatMissingRequirements } from '../requirements/requirement.ts'
+import { listProgramsByContainer } from '../requirements/sources.ts'
+
+const CONTROLLER = `apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: disk-csi
+  namespace: shop
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: disk-csi
+  namespace: shop
+spec:
+  serviceAccountName: disk-csi
+  containers:
+    - name: provisioner
+      image: registry.k8s.io/sig-storage/csi-provisioner:v5.2.0
+`
+
+const provisionerExample = (volumeVerbs: string): string =>
+  joinDocuments(
+    roleExample(
+      [
+        roleRuleExample('[""]', '[persistentvolumes]', volumeVerbs),
+        roleRuleExample('[""]', '[persistentvolumeclaims]', '[get, list, watch, update]'),
+        roleRuleExample('[storage.k8s.io]', '[storageclasses]', '[get, list, watch]'),
+      ],
+      { kind: 'ClusterRole', name: 'disk-csi' },
+    ),
+    bindingExample(
+      '{kind: ServiceAccount, name: disk-csi, namespace: shop}',
+      '{apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: disk-csi}',
+      { kind: 'ClusterRoleBinding', name: 'disk-csi' },
+    ),
+    CONTROLLER,
+  )
+
+/** It has no check for roles and bindings, because it reports at workloads and in Go files. */
+const rule = defineRule<RbacContext>()({
+  id: 'rbac/missing-permission',
+  severity: 'warning',
+  docs: {
+    finds: 'A CSI sidecar, a leader election or an event recorder that needs a permission which no role grants.',
+    why: "The program starts, and then gets a 403. This often follows an upgrade. The needs of csi-provisioner, csi-attacher, csi-resizer and csi-snapshotter follow from their version and flags; the warning is at the image. With --leader-elect, --leader-election or --enable-leader-election, a program needs get, create and update on Leases, in the pod's namespace or in the one that a flag such as --leader-election-namespace names; the warning is at the flag. Since client-go 0.24, a lock in a ConfigMap or in Endpoints is not enough. A call of GetEventRecorder(…) of controller-runtime v0.23 or later needs create and patch on events in events.k8s.io; the warning is at the Go call.",
+    ignores:
+      "Images and versions that Whichrule does not know, flags with unknown values, and needs that depend on a driver's capabilities; an attacher whose CSIDriver has attachRequired: false; containers with a kubeconfig flag, --master or KUBECONFIG; service accounts that are not in the deployment, have no binding, or have a role that is not in the files; namespaces in which a remote chart or another unknown source may add a binding. A rule with resourceNames counts, whichever Lease it names. No warning does not mean that a role is complete.",
+    fixes:
+      'Adds all that the container lacks, as `whichrule allow` does. For the event recorder, it edits the marker together with the generated role, or the role if there are no markers. This grants more, so it is not applied automatically.',
+    bad: provisionerExample('[get, list, watch, create, delete]'),
+    good: provisionerExample('[get, list, watch, create, patch, delete]'),
+  },
+  checks: [],
+})
+
+export default rule
+
+/** Reports each container of the workload that lacks permissions. Other objects are only read if it has requirements. */
+export function checkRequiredPermissions(workload: Workload, deployed: DeployedObjects, version: Minor): Finding[] {
+  if (listProgramsByContainer(workload, () => deployed.cluster, version).length === 0) return []
+  const denials = deployed.memo(createDenialLookup)(version)(userOfWorkload(workload))
+  return denials.filter(denial => isSameObject(denial.workload.object, workload.object)).map(toFinding)
+}
+
+/** For `deployed.memo`, so that the workloads of one service account are only compared once. */
+function createDenialLookup(deployed: DeployedObjects) {
+  const grants = { index: deployed.memo(indexDeployedRbac), cluster: deployed.cluster }
+  return memoize((version: Minor) =>
+    memoize((user: string) => withoutRepeatedCauses(listAccountDenials(user, grants, version))),
+  )
+}
+
+/** Drops a generic program if the warning for a sidecar, or for an earlier container, has all that it lacks. */
+function withoutRepeatedCauses(denials: readonly Denial[]): Denial[] {
+  const listRequests = ({ missing }: Denial) => missing.map(({ request }) => formatRequest(request))
+  const kept = denials.filter(({ program }) => !program.isGeneric)
+  const reported = new Set(kept.flatMap(listRequests))
+  for (const denial of denials.filter(({ program }) => program.isGeneric)) {
+    const requests = listRequests(denial)
+    if (requests.some(request => !reported.has(request))) kept.push(denial)
+    for (const request of requests) reported.add(request)
+  }
+  return kept
+}
+
+function toFinding({ workload, program, missing }: Denial): Finding {
+  const missingRequests = missing.map(({ request }) => request)
+  return {
+    rule: rule.id,
+    severity: rule.severity,
+    message: formatMissingRequirements(program.name, joinIntoRequirements(missing), workload.namespace),
+    at: atValue(program.path),
+    missingRequests,
+    ...(missingRequests[0] && { request: formatRequest(missingRequests[0]) }),
+  }
+}
