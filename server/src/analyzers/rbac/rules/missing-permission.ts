@@ -29,17 +29,17 @@ metadata:
 spec:
   serviceAccountName: disk-csi
   containers:
-    - name: provisioner
-      image: registry.k8s.io/sig-storage/csi-provisioner:v5.2.0
+    - name: attacher
+      image: registry.k8s.io/sig-storage/csi-attacher:v4.8.1
 `
 
-const provisionerExample = (volumeVerbs: string): string =>
+const attacherExample = (patched: string): string =>
   joinDocuments(
     roleExample(
       [
-        roleRuleExample('[""]', '[persistentvolumes]', volumeVerbs),
-        roleRuleExample('[""]', '[persistentvolumeclaims]', '[get, list, watch, update]'),
-        roleRuleExample('[storage.k8s.io]', '[storageclasses]', '[get, list, watch]'),
+        roleRuleExample('[""]', '[persistentvolumes]', '[get, list, watch]'),
+        roleRuleExample('[storage.k8s.io]', '[volumeattachments]', '[get, list, watch]'),
+        roleRuleExample('[storage.k8s.io]', patched, '[patch]'),
       ],
       { kind: 'ClusterRole', name: 'disk-csi' },
     ),
@@ -62,8 +62,8 @@ const rule = defineRule<RbacContext>()({
       "Images and versions that Whichrule does not know, flags with unknown values, and needs that depend on a driver's capabilities; an attacher whose CSIDriver has attachRequired: false; containers with a kubeconfig flag, --master or KUBECONFIG; service accounts that are not in the deployment, have no binding, or have a role that is not in the files; namespaces in which a remote chart or another unknown source may add a binding. A rule with resourceNames counts, whichever Lease it names. No warning does not mean that a role is complete.",
     fixes:
       'Adds all that the container lacks, as `whichrule allow` does. For the event recorder, it edits the marker together with the generated role, or the role if there are no markers. This grants more, so it is not applied automatically.',
-    bad: provisionerExample('[get, list, watch, create, delete]'),
-    good: provisionerExample('[get, list, watch, create, patch, delete]'),
+    bad: attacherExample('[volumeattachments]'),
+    good: attacherExample('[volumeattachments, volumeattachments/status]'),
   },
   checks: [],
 })
