@@ -98,7 +98,7 @@ export interface Relations {
   /** Where an object of any kind names or selects others, as far as that concerns this kind. `policies` are of this kind. */
   references(object: KubernetesObject, policies: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
   /** What is missing for a workload, if no object of the kind can have the problem. Its namespace is its partition. */
-  checkWorkload?(workload: Workload, deployed: DeployedObjects, version: Minor): Finding[]
+  checkWorkload?(workload: Workload, deployed: () => DeployedObjects, version: Minor): Finding[]
   /** The problems of a workload that depend on no other object. */
   checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
   /** Markdown about the value at `path` of a workload. `deployed` is only called if there is something to say. */

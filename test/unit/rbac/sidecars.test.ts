@@ -122,7 +122,7 @@ function readPod(text: string) {
 
 test('A finding has a request for each missing verb', () => {
   const { workload, deployed } = readPod(manifests(sidecar('csi-attacher:v4.8.1', '--leader-election'), READ_ALL))
-  const [finding] = rbac.relations?.checkWorkload?.(workload, deployed, NEWEST) ?? []
+  const [finding] = rbac.relations?.checkWorkload?.(workload, () => deployed, NEWEST) ?? []
   const user = 'system:serviceaccount:disks:csi'
   const lease = { user, apiGroup: 'coordination.k8s.io', resource: 'leases', namespace: 'disks' }
   assert.deepEqual(finding?.missingRequests, [

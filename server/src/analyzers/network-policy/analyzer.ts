@@ -59,7 +59,7 @@ const analyzer = defineAnalyzer<PolicyContext>({
   },
   relations: {
     checkWorkload: (workload, deployed, version) =>
-      workloadWithoutPoliciesRule.run({ workload, ...deployed.memo(createClusterContext) }, version),
+      workloadWithoutPoliciesRule.run({ workload, ...deployed().memo(createClusterContext) }, version),
     references: selectorReferences,
     partitionKey: policyPartitionKey,
   },

@@ -77,7 +77,7 @@ export function* checkBuiltObjects(
 function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<AnalyzerFinding[]> {
   const { snapshot, lookUp, namespace } = settings
   const object = placeInNamespace(build.object, namespace)
-  const ofWorkload = checkWorkload(object, settings, { cluster: lookUp && (() => lookUp(build.shared())) })
+  const ofWorkload = yield* checkBuiltWorkload(object, build, settings)
   const analyzer = snapshot.reader.policyOf(build.object)?.analyzer
   if (!analyzer?.storage) return ofWorkload
   // The earlier version of an object is not built, so it is only compared with one that is not either.
@@ -105,6 +105,22 @@ function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
       ? findIn(() => wider).filter(report => places.has(identifyFindingPlace(report)))
       : inOwnCluster
   return [...withWrittenNames(confirmed, build, settings), ...ofWorkload]
+}
+
+/** Checks a workload in its shared cluster. A permission is only missing if no chart of the repository grants it either. */
+function* checkBuiltWorkload(
+  object: KubernetesObject,
+  build: BuiltObject,
+  settings: BuiltSettings,
+): Task<AnalyzerFinding[]> {
+  const { lookUp } = settings
+  const findIn = (cluster: () => Cluster) =>
+    checkWorkload(object, settings, { cluster: lookUp && (() => lookUp(cluster())) })
+  const reports = findIn(build.shared)
+  if (!reports.some(({ finding }) => finding.missingRequests)) return reports
+  const wider = yield* build.withCharts()
+  const confirmed = new Set(findIn(() => wider).map(identifyFindingPlace))
+  return reports.filter(report => !report.finding.missingRequests || confirmed.has(identifyFindingPlace(report)))
 }
 
 /** Rules see the policies that answers see. One that is rejected or replaced itself is still checked, next to all others. */

@@ -103,7 +103,8 @@ export function checkWorkload(
       const standaloneFindings =
         object.document.problems.length > 0 ? [] : analyzer.relations?.checkWorkloadAlone?.(workload, version)
       const related =
-        cluster && analyzer.relations?.checkWorkload?.(workload, admittedIn(cluster(), analyzer, options), version)
+        cluster &&
+        analyzer.relations?.checkWorkload?.(workload, () => admittedIn(cluster(), analyzer, options), version)
       return [...(standaloneFindings ?? []), ...(related ?? [])].map(finding => ({ analyzer, finding }))
     }),
   )

@@ -71,9 +71,13 @@ const rule = defineRule<RbacContext>()({
 export default rule
 
 /** Reports each container of the workload that lacks permissions. Other objects are only read if it has requirements. */
-export function checkRequiredPermissions(workload: Workload, deployed: DeployedObjects, version: Minor): Finding[] {
-  if (listProgramsByContainer(workload, () => deployed.cluster, version).length === 0) return []
-  const denials = deployed.memo(createDenialLookup)(version)(userOfWorkload(workload))
+export function checkRequiredPermissions(
+  workload: Workload,
+  deployed: () => DeployedObjects,
+  version: Minor,
+): Finding[] {
+  if (listProgramsByContainer(workload, () => deployed().cluster, version).length === 0) return []
+  const denials = deployed().memo(createDenialLookup)(version)(userOfWorkload(workload))
   return denials.filter(denial => isSameObject(denial.workload.object, workload.object)).map(toFinding)
 }
 
