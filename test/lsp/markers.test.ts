@@ -116,6 +116,23 @@ test('a fix comes with the saved text that it is for', async () => {
   assert.deepEqual(await fixesAt(10), [])
 })
 
+test('the new event recorder is reported when it is saved, and its fix edits the marker and the role', async () => {
+  const { client, save } = await openWorkspace()
+  const main = `${FOLDER}/cmd/main.go`
+  await save(`${FOLDER}/go.mod`, 'module backup\n\nrequire sigs.k8s.io/controller-runtime v0.23.0\n')
+  await save(main, 'package main\n\nvar recorder = mgr.GetEventRecorder("backup")\n')
+  await seeProblems(client, ['3 rbac/missing-permission'], main)
+  const range = { start: { line: 2, character: 0 }, end: { line: 2, character: 0 } }
+  const [fix] = await client.connection.sendRequest(MarkerFixesRequest, { textDocument: { uri: main }, range })
+  assert.deepEqual(
+    fix?.files.map(({ uri }) => uri),
+    [GO, ROLE],
+  )
+
+  await save(`${FOLDER}/go.mod`, 'module backup\n\nrequire sigs.k8s.io/controller-runtime v0.22.0\n')
+  await seeProblems(client, [], main)
+})
+
 test('a request is explained and allowed from a Go file', async () => {
   const { client, explain } = await openWorkspace()
   assert.match(JSON.stringify(await explain()), /generated from internal\/controller\/backup.go:11/)

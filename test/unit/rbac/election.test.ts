@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { check, type Problem } from '../../../server/src/index.ts'
+import { applyFixes } from '../../fixture.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: bot, namespace: shop}'
@@ -90,12 +91,17 @@ const SILENT: Record<string, string[]> = {
   ],
 }
 
-describe('is reported once', () => {
+describe('is reported once, and its fix removes it', () => {
   test.each(Object.entries(REPORTED))('%s', (_, [documents, message]) => {
     const [problem, ...further] = checkText(toText(documents))
     assert(problem)
     assert.match(problem.message, message)
     assert.deepEqual(further, [])
+    assert.deepEqual(
+      problem.fixes.map(({ safe }) => safe),
+      [false],
+    )
+    assert.deepEqual(checkText(applyFixes(toText(documents), [problem])), [])
   })
 })
 

@@ -1,0 +1,74 @@
+/** The warning, quick fix and hover of a CSI sidecar, whose role is in another file. */
+import assert from 'node:assert/strict'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, test, vi } from 'vitest'
+import { type CodeAction, CodeActionRequest, CodeActionResolveRequest, HoverRequest } from 'vscode-languageserver'
+import { root } from '../../scripts/paths.ts'
+import { FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
+import { startClient } from './client.ts'
+
+const FOLDER = 'memory:/driver'
+
+/** Opens the workload of a case, and waits for its warning. */
+async function openCase(name: string, workloadPath: string) {
+  const folder = join(root, 'test/cases/commands/permissions', name)
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(path =>
+    statSync(join(folder, path)).isFile(),
+  )
+  const files = new Map(
+    paths.map(path => [`${FOLDER}/${path.replaceAll('\\', '/')}`, readFileSync(join(folder, path), 'utf8')]),
+  )
+  const client = await startClient(
+    { initializationOptions: { files: true }, workspaceFolders: [FOLDER] },
+    connection => {
+      connection.onRequest(FilesRequest, () => ({ uris: [...files.keys()] }))
+      connection.onRequest(FileRequest, ({ uri }) => ({ text: files.get(uri) ?? '' }))
+    },
+  )
+  const uri = `${FOLDER}/${workloadPath}`
+  client.open(files.get(uri) ?? '', uri)
+  const diagnostic = await vi.waitFor(
+    async () => {
+      const report = await client.pull(undefined, uri)
+      const warning = report.kind === 'full' && report.items.find(({ code }) => code === 'rbac/missing-permission')
+      assert(warning)
+      return warning
+    },
+    { timeout: 30_000 },
+  )
+  return { connection: client.connection, textDocument: { uri }, diagnostic }
+}
+
+describe.each([
+  [
+    'attacher-3-by-kustomize-image',
+    'controller.yaml',
+    'rbac.yaml',
+    /csi-attacher 4.*✗ patch on volumeattachments\/status.*✓ list/s,
+  ],
+  [
+    'provisioner-5-cannot-patch-volumes',
+    'chart/templates/controller.yaml',
+    'chart/templates/rbac.yaml',
+    /csi-provisioner 5.*✗ patch on persistentvolumes.*✓ list/s,
+  ],
+])('%s', (name, workloadPath, rolePath, hoverText) => {
+  test('the quick fix edits the role', async () => {
+    const { connection, textDocument, diagnostic } = await openCase(name, workloadPath)
+    const params = { textDocument, range: diagnostic.range, context: { diagnostics: [diagnostic] } }
+    const [action] = ((await connection.sendRequest(CodeActionRequest.type, params)) ?? []) as CodeAction[]
+    assert.equal(action?.title, 'Grant the missing permissions')
+    const { edit } = await connection.sendRequest(CodeActionResolveRequest.type, action)
+    const changedFiles = edit?.documentChanges?.map(change => 'textDocument' in change && change.textDocument.uri)
+    assert.deepEqual(changedFiles, [`${FOLDER}/${rolePath}`])
+    assert.match(JSON.stringify(edit), /patch/)
+  })
+
+  test('the hover of the image shows what the built version needs', async () => {
+    const { connection, textDocument, diagnostic } = await openCase(name, workloadPath)
+    const position = { ...diagnostic.range.start, character: diagnostic.range.start.character + 3 }
+    const hover = await connection.sendRequest(HoverRequest.type, { textDocument, position })
+    assert.match(JSON.stringify(hover?.contents), hoverText)
+  })
+})
