@@ -171,6 +171,7 @@ it('an object that is too large is validated, and gets no advice', () => {
 /** Constants with the name of a limit that are not in the tables, by the start of their path in server/src. */
 const EXCEPTIONS: Record<string, readonly string[]> = {
   'go-yaml and Go have the same limits': ['yaml/number.ts', 'yaml/resolve.ts', 'yaml/read-json.ts', 'yaml/scan/'],
+  'Linux has the same limit': ['node/download/repository-links.ts'],
   'only the first syntax error is reported, so recovery can stop': ['yaml/read-text.ts', 'yaml/json/cursor.ts'],
   'guards of the reader against recursion and endless lookahead': ['yaml/deep.ts', 'yaml/fields.ts', 'yaml/template/'],
   'the layout of new text is guessed from a sample, and means the same either way': [

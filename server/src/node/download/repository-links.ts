@@ -14,8 +14,6 @@ export interface ResolvedTree {
 /** The most links that Linux follows for one path. */
 const MAX_CHAIN = 40
 
-const MAX_LINKED_ENTRIES = INPUT_LIMITS.download.files
-
 const ROOT: TreeEntry = { type: 'folder', path: '', id: '', size: 0 }
 
 const parentOf = (path: string): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
@@ -28,8 +26,8 @@ export function resolveLinks(entries: readonly TreeEntry[], targets: ReadonlyMap
   let linkedEntries = 0
 
   function copy(entry: TreeEntry, path: string, followedLinks: readonly TreeEntry[]): void {
-    if (++linkedEntries > MAX_LINKED_ENTRIES)
-      throw new Error(`The repository's links lead to more than ${formatCount(MAX_LINKED_ENTRIES)} files.`)
+    if (++linkedEntries > INPUT_LIMITS.download.files)
+      throw new Error(`The repository's links lead to more than ${formatCount(INPUT_LIMITS.download.files)} files.`)
     if (entry.type === 'file') tree.files.push({ ...entry, path })
     else if (entry.type === 'link') follow(entry, path, followedLinks)
     else
