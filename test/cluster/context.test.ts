@@ -125,7 +125,7 @@ test('Answers are about all pages of the lists in the cluster', () => {
   const { ends, inScope }: Reach = JSON.parse(run('reach', '--context', 'alice', '--format', 'json').stdout)
   assert.deepEqual(
     ends.slice(0, inScope).map(({ title }) => title),
-    ['shop/db', 'shop/web'],
+    ['shop/db', 'shop/web', 'every pod in default'],
   )
 })
 

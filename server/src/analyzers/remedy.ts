@@ -10,10 +10,21 @@ export interface Obstacle {
   requests: readonly Request[]
   /** The shortest first. Each is verified before it is offered. */
   remedies: readonly Remedy[]
+  /** For a connection: the ends that deny it. */
+  sides?: readonly ObstacleSide[]
   /** If there is no remedy, or none passes: why, as a sentence without its period. */
   reason?: string | undefined
   /** Whether a part of a template that is switched off could remove it. Each such part is tried. Default: any part. */
   isPromising?(text: string): boolean
+}
+
+/** One end of a connection whose policies deny it. */
+export interface ObstacleSide {
+  side: 'egress' | 'ingress'
+  /** The workload of this end; undefined if no file has it. */
+  subject: KubernetesObject | undefined
+  /** The other end. */
+  peer: { type: 'pod'; workload: KubernetesObject | undefined } | { type: 'address' }
 }
 
 export interface Remedy {

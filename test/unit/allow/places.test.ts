@@ -71,11 +71,19 @@ describe('in a chart', () => {
     assert.ok(Object.values(written(files, 'news/web -> news/db 8080'))[0]?.includes(`${rule}  - from:`))
   })
 
-  it('says that an address in a template applies to all users', () => {
+  it('prints the policy for a caller of one installation, and says that a template would give it to all users', () => {
     const workspace = openWorkspace(sourcesOf(chart(workload('db') + workload('web') + denyAll('db'))))
-    const titleFor = (source: string) => workspace.allow(`${source} -> db 8080`).edits[0]?.title ?? ''
-    assert.match(titleFor('10.1.2.3'), /fixed for every user of the chart/)
-    assert.doesNotMatch(titleFor('web'), /^$|every user/)
+    const editsFor = (source: string) => workspace.allow(`${source} -> default/db 8080`).edits
+    const [printed, ...others] = editsFor('10.1.2.3')
+    assert.match(printed?.objects ?? '', /10\.1\.2\.3/)
+    assert.match(others.map(({ title }) => title).join(), /fixed for every user of the chart/)
+    assert.match(editsFor('ops/(app=probe)')[0]?.objects ?? '', /app: probe/)
+    assert.deepEqual(
+      editsFor('web')
+        .slice(0, 1)
+        .map(({ objects, files }) => [objects, files.length]),
+      [[undefined, 1]],
+    )
   })
 
   it('adds a template instead of changing all objects of a range', () => {

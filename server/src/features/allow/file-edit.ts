@@ -43,9 +43,13 @@ export const placeEditsInFile = (uri: string, offset: number | undefined, edits:
     : edits.map(({ span, newText }) => ({ uri, newText, span: { start: span.start + offset, end: span.end + offset } }))
 
 /** Replaces each string, or removes its entry. `keys` lead to it. */
-export function mapStrings(value: Json, map: (text: string, keys: Path) => string | undefined, keys: Path = []): Json {
-  if (Array.isArray(value)) return value.map(item => mapStrings(item, map, keys))
-  if (typeof value !== 'object' || value === null) return typeof value === 'string' ? (map(value, keys) ?? null) : value
-  const entries = Object.entries(value).map(([key, child]) => [key, mapStrings(child, map, [...keys, key])])
+export const mapStrings = (value: Json, map: (text: string, keys: Path) => string | undefined, keys: Path = []): Json =>
+  mapScalars(value, (scalar, path) => (typeof scalar === 'string' ? (map(scalar, path) ?? null) : scalar), keys)
+
+/** Replaces each scalar. null removes its entry. */
+export function mapScalars(value: Json, map: (scalar: Json, keys: Path) => Json, keys: Path = []): Json {
+  if (Array.isArray(value)) return value.map(item => mapScalars(item, map, keys))
+  if (typeof value !== 'object' || value === null) return map(value, keys)
+  const entries = Object.entries(value).map(([key, child]) => [key, mapScalars(child, map, [...keys, key])])
   return Object.fromEntries(entries.filter(([, child]) => child !== null))
 }

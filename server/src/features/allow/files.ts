@@ -25,6 +25,8 @@ export interface Placement {
   edits: FileEdit[]
   /** It changes a base or a chart, although overlays that were not read can use it, or writes the names of one overlay there. */
   isInBase: boolean
+  /** It only changes one overlay, although the denying policy is in a base and all overlays deny. */
+  missesOtherOverlays?: boolean
 }
 
 /** The ways to write all edits, the best first. */
@@ -38,6 +40,7 @@ export function findPlacements(edits: readonly ObjectEdit[], snapshot: Snapshot,
   return zipAlternatives([...ofChanges, ...ofNewObjects]).map(parts => ({
     edits: parts.flatMap(part => part.edits),
     isInBase: parts.some(({ isInBase }) => isInBase),
+    missesOtherOverlays: parts.some(({ missesOtherOverlays }) => missesOtherOverlays),
   }))
 }
 
@@ -71,9 +74,14 @@ function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedClu
     if (!neighbor) return []
     const overlays = kustomizationsAbove(neighbor, snapshot, cluster.candidate.deployments)
     const isInBase = createBaseTest(neighbor, overlays, snapshot)
-    return findPlacesForObjects({ ...edit, near }, overlays, snapshot)
-      .filter(({ length }) => length > 0)
-      .map(edits => ({ edits, isInBase: !cluster.hasAlternatives && edits.some(isInBase) }))
+    const placements = findPlacesForObjects({ ...edit, near }, overlays, snapshot).filter(({ length }) => length > 0)
+    const needsBase = placements.some(edits => edits.some(isInBase)) && cluster.areAllAlternativesDenied()
+    return placements
+      .map(edits => ({
+        edits,
+        isInBase: !cluster.hasAlternatives && edits.some(isInBase),
+        missesOtherOverlays: needsBase && !edits.some(isInBase),
+      }))
       .toSorted((a, b) => Number(a.isInBase) - Number(b.isInBase))
   })
 }

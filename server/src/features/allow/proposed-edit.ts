@@ -1,15 +1,16 @@
 /** The ways to remove an obstacle, each as the files that it would leave. */
 
-import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { Obstacle, Remedy } from '../../analyzers/remedy.ts'
 import type { Request } from '../../api/request.ts'
 import type { Task } from '../../base/task.ts'
 import { listPolicyKinds } from '../../workspace/choice/contents.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import { createPrintableDocument, printDocument } from '../../yaml/print.ts'
 import { applyFileEdits } from './file-edit.ts'
 import { findPlacements, type Placement } from './files.ts'
+import { addsCallerToChart, isInternalToChart, widensNewClusterRole } from './fit.ts'
 import { withoutUnknownValues } from './new-objects.ts'
 import { type AskedCluster, findQuestionAnalyzer, type Question } from './question.ts'
 import { proposeValues, type ValuesRemedy } from './values.ts'
@@ -39,6 +40,8 @@ export interface ProposedEdit {
   senders: readonly string[]
   /** That of the last remedy. */
   preference: Preference
+  /** How many remedies put one installation's caller into a chart, or change one overlay for a fault in the base. */
+  misfits: number
   /** How many remedies are written in a base, where an overlay would be better. */
   inBases: number
   /** About how many it adds. */
@@ -63,12 +66,20 @@ export interface Proposal {
 /** The remedies as changes of objects, the preferred one first. They are made on top of the `earlier` edit. */
 export function proposeObjectEdits(denial: Denial, earlier: ProposedEdit, isExact: boolean): Proposal[] {
   const { obstacle, cluster } = denial
-  const proposals = listRemedies(obstacle, isExact).map((remedy): Proposal => {
+  const remedies = listRemedies(obstacle, isExact).filter(
+    remedy => !widensNewClusterRole(remedy, obstacle, earlier.remedies),
+  )
+  const proposals = remedies.map((remedy): Proposal => {
     const preference = isExact ? 'unusual' : preferenceOfRemedy(remedy)
     const start = withRemedy(earlier, remedy, preference, obstacle)
+    const isMisfit = ({ edits, missesOtherOverlays }: Placement) =>
+      (missesOtherOverlays === true && !isExact) ||
+      (edits.some(({ uri }) => earlier.snapshot.project().charts.isOfChart(resolvePath(uri))) &&
+        addsCallerToChart(remedy, obstacle, earlier.snapshot))
     function* edits() {
       const placements = cluster.hasPlace ? findPlacements(remedy.edits, earlier.snapshot, cluster) : []
-      for (const placement of placements) yield withFileEdits(start, placement)
+      for (const placement of placements)
+        yield { ...withFileEdits(start, placement), misfits: start.misfits + Number(isMisfit(placement)) }
       if (hasOnlyNewObjects(remedy)) yield withPrintedObjects(start, remedy)
     }
     return { remedy, preference, edits }
@@ -87,7 +98,7 @@ export function* proposeValuesEdits(
   const remedies = listRemedies(obstacle, isExact).filter(({ correction }) => !correction)
   const inValues = yield* proposeValues({ ...obstacle, remedies }, listPolicyKinds(id), earlier.snapshot, omissions)
   const proposals = inValues.map(values => {
-    const preference = isExact ? 'unusual' : preferenceOfValues(values, remedies, id)
+    const preference = isExact ? 'unusual' : preferenceOfValues(values, { ...obstacle, remedies })
     const start = withRemedy(earlier, values.remedy, preference, obstacle)
     return { ...values, preference, edits: () => [withFileEdits(start, { edits: values.fileEdits, isInBase: false })] }
   })
@@ -109,15 +120,11 @@ function preferenceOfRemedy(remedy: Remedy): Preference {
   return hasOnlyNewObjects(remedy) ? 'new object' : 'object at fault'
 }
 
-function preferenceOfValues(
-  { ofObject, isDefault }: ValuesRemedy,
-  remedies: readonly Remedy[],
-  analyzer: AnalyzerId,
-): Preference {
+function preferenceOfValues({ ofObject, isDefault, installed }: ValuesRemedy, obstacle: Obstacle): Preference {
   if (!ofObject) return 'switch'
-  if (!ofObject.isUsual && remedies.some(({ isUsual }) => isUsual)) return 'unusual'
-  // The authors of a chart leave its list of further permissions to their users.
-  return isDefault && analyzer === 'rbac' ? 'list for users' : 'list'
+  if (!ofObject.isUsual && obstacle.remedies.some(({ isUsual }) => isUsual)) return 'unusual'
+  // The authors of a chart leave its lists of further rules to their users.
+  return isDefault && isInternalToChart(obstacle, installed) ? 'list for users' : 'list'
 }
 
 const withRemedy = (edit: ProposedEdit, remedy: Remedy, preference: Preference, obstacle: Obstacle): ProposedEdit => ({

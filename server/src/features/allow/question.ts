@@ -9,6 +9,7 @@ import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { completedTask, flatMapTask, mapTask, type Task } from '../../base/task.ts'
+import { isOlderVersion, parseVersionedPath } from '../../base/versioned-path.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { findSourcePaths } from '../../workspace/answers/alternatives.ts'
 import { prepareQuery, selectClusters } from '../../workspace/answers/ask.ts'
@@ -72,6 +73,8 @@ export interface AskedCluster {
   hasPlace: boolean
   /** Other clusters have the same account or ends. */
   hasAlternatives: boolean
+  /** Whether there are such clusters, and all of them deny the question too. */
+  areAllAlternativesDenied(): boolean
   /** What denies the first request of the question that is denied. */
   findObstacle(): Obstacle | undefined
   /** The policies, roles and bindings that kube-apiserver rejects. */
@@ -116,6 +119,8 @@ function* prepareQuestion(snapshot: Snapshot, question: Question, options: Expla
     namespace,
     selected: choice.selected,
     hasAlternatives: choice.clusters.length > 1,
+    areAllAlternativesDenied: () =>
+      choice.clusters.length > 1 && choice.clusters.every(cluster => toAsked(cluster).findObstacle()),
     hasPlace:
       !choice.isEmpty && query.subjects.every(subject => subject.type !== 'account' || isAccountOf(candidate, subject)),
     findObstacle: () => askForObstacle(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options),
@@ -200,10 +205,19 @@ function toDenyingCopy({ candidate, findObstacle }: AskedCluster, { nameOf }: Sn
 function rankCopies(copies: readonly Copy[]): Copy[] {
   const depthOf = ({ name }: Copy) => name.split('/').length
   const stemOf = ({ name }: Copy) => name.replace(/\d+/g, '')
+  const versions = copies.flatMap(({ name }) => parseVersionedPath(name) ?? [])
+  const isOutdated = ({ name }: Copy) => {
+    const path = parseVersionedPath(name)
+    return (
+      path !== undefined &&
+      versions.some(rival => rival.literals[0] === path.literals[0] && isOlderVersion(path, rival))
+    )
+  }
   return distinctBy(copies, ({ name }) => name).sort(
     (a, b) =>
       Number(b.bindsAccount) - Number(a.bindsAccount) ||
       Number(b.hasObjectAtFault) - Number(a.hasObjectAtFault) ||
+      Number(isOutdated(a)) - Number(isOutdated(b)) ||
       depthOf(a) - depthOf(b) ||
       stemOf(a).length - stemOf(b).length ||
       (stemOf(a) === stemOf(b) ? b.name.localeCompare(a.name, 'en', { numeric: true }) : 0),

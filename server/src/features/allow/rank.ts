@@ -3,32 +3,30 @@
 import type { Diff, PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { comparePreferences, senderOfRequest } from './proposed-edit.ts'
+import { PREFERENCES, senderOfRequest } from './proposed-edit.ts'
 import { findUnstatedEffects, type VerifiedEdit } from './verified-edit.ts'
 
-/**
- * Orders two edits, the one that a maintainer would merge first:
- *
- * 1. The correction of a part that `check` warns about.
- * 2. A switch of the chart, and then a list in the user's values, unless it opens more than the edit of the object.
- * 3. The object at fault. It is meant to open more, so only what its title does not say counts against it.
- * 4. A list of further permissions in the chart's own values.
- * 5. A new object that gives a program what it needs.
- * 6. All others.
- *
- * Of equal ones, that which opens less wins. Then a file wins over printing, an overlay over its base, and fewer lines.
- */
-export function compareEdits(a: VerifiedEdit, b: VerifiedEdit): number {
-  if (a.preference !== b.preference) return comparePreferences(a, b)
-  if (a.preference === 'object at fault')
-    return countOpenings(findUnstatedEffects(a)) - countOpenings(findUnstatedEffects(b))
-  return (
-    countOpenings(a.alsoOpens) - countOpenings(b.alsoOpens) ||
-    a.printed.length - b.printed.length ||
-    a.inBases - b.inBases ||
-    a.lines - b.lines
-  )
-}
+/** The criteria that order edits, the most important first. For each, the lower number wins. docs/allow.md has the same list. */
+const CRITERIA: readonly ((edit: VerifiedEdit) => number)[] = [
+  // 1. It corrects a mistake.
+  ({ preference }) => Number(preference !== 'correction'),
+  // 2. It fits the repository, and `check` has nothing new to say.
+  ({ misfits, hasNewWarning }) => misfits + Number(hasNewWarning),
+  // 3. It is the kind of edit that a maintainer would write.
+  ({ preference }) => PREFERENCES.indexOf(preference),
+  // 4. It opens less. For the object at fault, only the effects that its title does not state count.
+  edit => countOpenings(edit.preference === 'object at fault' ? findUnstatedEffects(edit) : edit.alsoOpens),
+  // 5. It is written into a file, and not only printed.
+  ({ printed }) => printed.length,
+  // 6. It changes the overlay that was asked about, and not its base.
+  ({ inBases }) => inBases,
+  // 7. It is shorter. The analyzer has already ordered the edits of an object at fault.
+  ({ preference, lines }) => (preference === 'object at fault' ? 0 : lines),
+]
+
+/** Orders two edits, the one that a maintainer would merge first. */
+export const compareEdits = (a: VerifiedEdit, b: VerifiedEdit): number =>
+  CRITERIA.map(criterion => criterion(a) - criterion(b)).find(difference => difference !== 0) ?? 0
 
 /** How much an edit opens apart from the requests. The same effect in several overlays counts once, and a danger twice. */
 export function countOpenings({ permissions, connections }: Diff): number {

@@ -1,13 +1,17 @@
 /** Keeps the name and the namespace of one release out of a template. */
+
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type InstalledChart, installedChartOf, renderForReleaseName } from '../../workspace/charts/install.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Json } from '../../yaml/change.ts'
 import { lineEnd } from '../../yaml/edit/lines.ts'
+import { fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
-import { type FileEdit, mapStrings } from './file-edit.ts'
+import { nodeToValue } from '../../yaml/value.ts'
+import { findMappings } from '../../yaml/walk.ts'
+import { type FileEdit, mapScalars, mapStrings } from './file-edit.ts'
 import { findEnclosingBlocks, findKeyInTemplate, type TemplateKey } from './template.ts'
 
 /**
@@ -27,8 +31,14 @@ export function createReleaseNameMask(neighbors: readonly KubernetesObject[], at
     // A name that looks like one of these words must not be taken for it.
     return text.includes('template-part-') ? wordFor(JSON.stringify(text)) : text
   }
+  const hideScalar = (scalar: Json, keys: Path): Json => {
+    const isIngressPort = keys.includes('ingress') && keys.at(-1) === 'port'
+    const expression = isIngressPort && hasRootScope(at) ? findPortExpression(scalar, neighbors, snapshot) : undefined
+    if (expression) return wordFor(expression)
+    return typeof scalar === 'string' ? toWord(scalar, keys) : scalar
+  }
   return {
-    hide: (value: Json, path: Path): Json => mapStrings(value, toWord, path),
+    hide: (value: Json, path: Path): Json => mapScalars(value, hideScalar, path),
     reveal: (edit: FileEdit): FileEdit => ({
       ...edit,
       newText: edit.newText.replace(/["']?template-part-(\d+)["']?/g, (word, i) => parts[i] ?? word),
@@ -43,11 +53,33 @@ function writtenFor(text: string, keys: Path, neighbor: KubernetesObject, snapsh
   const isAccount = keys[0] === 'subjects' && neighbor.kind === 'ServiceAccount'
   const path = isAccount ? ['metadata', ...keys.slice(1)] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
   const node = /^subjects,name|,namespace$/.test(`${keys}`) ? nodeAt(neighbor.root, path) : undefined
-  const key = node?.type === 'scalar' && node.value === text ? findKeyInTemplate(neighbor, path, snapshot) : undefined
+  return node?.type === 'scalar' && node.value === text ? readExpression(neighbor, path, snapshot) : undefined
+}
+
+/** The template code that prints a value; undefined if it is literal, or if it needs a variable or a block. */
+function readExpression(built: KubernetesObject, path: Path, snapshot: Snapshot): string | undefined {
+  const key = findKeyInTemplate(built, path, snapshot)
   const written = key?.text.slice(key.text.indexOf(':', key.offset) + 1, lineEnd(key.text, key.offset)).trim() ?? ''
   return key && hasRootScope(key) && written.includes('{{') && !/\$\w|\{\{-?\s*(?:if|with)/.test(written)
     ? written
     : undefined
+}
+
+/** The expression with which the ingress rules or the containers of the same pods write a port. */
+function findPortExpression(
+  port: Json,
+  neighbors: readonly KubernetesObject[],
+  snapshot: Snapshot,
+): string | undefined {
+  const expressions = neighbors.flatMap(neighbor =>
+    ['port', 'containerPort'].flatMap(key =>
+      findMappings(neighbor.root, mapping => nodeToValue(fieldOf(mapping, key)?.value) === port)
+        .filter(({ path }) => path.at(-2) === 'ports' && (path.includes('ingress') || key === 'containerPort'))
+        .flatMap(({ path }) => readExpression(neighbor, [...neighbor.path, ...path, key], snapshot) ?? []),
+    ),
+  )
+  // The rest of a line with a flow mapping is more than the expression.
+  return expressions.find(expression => /^["']?\{\{[^{}]*\}\}["']?$/.test(expression))
 }
 
 /** A release often has the name of its chart. What a release with a longer name prints tells which of them is meant. */
@@ -66,4 +98,12 @@ function withRelease(text: string, key: string, installed: InstalledChart, root:
   const lines = linesOfOtherRelease(installed)
   const isNewName = (key === 'name' || key === 'resourceNames') && !lines.has(`name: ${text}`)
   return isNewName || lines.has(`${key}: ${withName(`${name}0`)}`) ? withName(`{{ ${root}.Release.Name }}`) : text
+}
+
+/** Whether items have the name or namespace of a release. Values cannot refer to the release, so they would only work for this one. */
+export function namesRelease(items: readonly Json[], installed: InstalledChart): boolean {
+  const withExpressions = mapStrings([...items], (text, keys) =>
+    text === 'default' ? text : withRelease(text, String(keys.at(-1)), installed, ''),
+  )
+  return JSON.stringify(withExpressions) !== JSON.stringify(items)
 }

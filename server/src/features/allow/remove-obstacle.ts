@@ -52,15 +52,16 @@ function* verifyObjectEdits(removal: Removal): Task<EditsByTitle> {
 /** The best edit with the title of a proposal. Only what can come first is tried in further places. */
 function* verifyPlaces(proposal: Proposal, byTitle: EditsByTitle, removal: Removal): Task<VerifiedEdit | undefined> {
   const { denial, earlier, search } = removal
-  const rivals = [...byTitle.values()].filter(({ preference }) => preference !== 'correction')
+  const fits = ({ misfits }: VerifiedEdit) => misfits === earlier.misfits
+  const rivals = [...byTitle.values()].filter(edit => edit.preference !== 'correction' && fits(edit))
   const hasExactRival = proposal.preference === 'unusual' && rivals.some(edit => isExact(edit, earlier))
   const isGoodEnough = (edit: VerifiedEdit) =>
     hasBetterKind(proposal, rivals) || edit.preference === 'object at fault' || isExact(edit, earlier)
   let best = byTitle.get(proposal.remedy.title)
   for (const proposed of proposal.edits()) {
-    if (best && isGoodEnough(best)) break
-    // Objects are only printed if no file can take them.
-    if (proposed.printed !== earlier.printed && (best || hasExactRival)) break
+    if (best && fits(best) && isGoodEnough(best)) break
+    // Objects are only printed if no file is a good place for them.
+    if (proposed.printed !== earlier.printed && ((best && fits(best)) || hasExactRival)) break
     const verified = yield* verifyEdit(proposed, denial, search)
     if (verified && (!best || compareEdits(verified, best) < 0)) best = verified
   }
@@ -72,7 +73,8 @@ const isExact = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
   edit.printed === earlier.printed && countOpenings(edit.alsoOpens) <= countOpenings(earlier.alsoOpens)
 
 const isUnbeatable = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
-  edit.preference !== 'unusual' || (isExact(edit, earlier) && edit.inBases === earlier.inBases)
+  edit.misfits === earlier.misfits &&
+  (edit.preference !== 'unusual' || (isExact(edit, earlier) && edit.inBases === earlier.inBases))
 
 /** An edit of values that opens too much is still offered, but loses its preference. */
 function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<VerifiedEdit[]> {

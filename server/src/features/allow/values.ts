@@ -16,6 +16,7 @@ import {
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import type { FileEdit } from './file-edit.ts'
+import { namesRelease } from './release.ts'
 import { findValuesPlace, writeValues } from './user-values.ts'
 
 /** A remedy that is written as values. */
@@ -26,6 +27,7 @@ export interface ValuesRemedy {
   ofObject: Remedy | undefined
   /** The values are the chart's own, and not those of one of its users. */
   isDefault: boolean
+  installed: InstalledChart
 }
 
 /** Finds the values that may remove an obstacle. `kinds` are those of the objects that decide. */
@@ -64,6 +66,7 @@ function* editsForChart(
     fileEdits: writeValues(place, values),
     ofObject,
     isDefault: place.isDefault,
+    installed,
   })
 
   const { switches, isCut } = yield* findSwitchValues(search, isPromising)
@@ -118,13 +121,6 @@ function listItemsToSupply(installed: InstalledChart, { edits: [edit, ...further
 function itemsAddedBy(change: Change): Json[] {
   if (change.op === 'append') return [change.value]
   return 'value' in change && Array.isArray(change.value) ? change.value : []
-}
-
-/** Values cannot refer to the release, and the name or namespace of one user's release does not belong into a chart. */
-function namesRelease(items: readonly Json[], { chart, release }: InstalledChart): boolean {
-  const names = [release.name, release.namespace].filter(name => name !== chart.name && name !== 'default')
-  const text = JSON.stringify(items).replaceAll('"', '-')
-  return names.some(name => text.includes(`-${name}-`))
 }
 
 const formatPath = ({ keys }: ValueChange): string => keys.join('.')

@@ -12,6 +12,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { ClusterPair } from '../diff/cluster-pairs.ts'
 import { diffEdit, type EditDiff } from '../diff/diff.ts'
 import { joinDiffs } from '../diff/merge.ts'
+import { addsWarning } from './fit.ts'
 import { isForEveryone } from './pasted-text.ts'
 import type { Denial, ProposedEdit } from './proposed-edit.ts'
 import { type AskedCluster, findAskedCluster, findQuestionAnalyzer, type Question } from './question.ts'
@@ -22,6 +23,8 @@ export interface VerifiedEdit extends ProposedEdit {
   alsoOpens: Diff
   /** Everything that `whichrule diff` shows for the edit, apart from the requests. */
   findAllChanges(): Task<Diff>
+  /** Whether `check` has a new error or warning in the edited files. */
+  hasNewWarning: boolean
 }
 
 /** What stays the same while edits are searched. */
@@ -43,8 +46,10 @@ export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({
   remedies: [],
   senders: [],
   preference: 'unusual',
+  misfits: 0,
   inBases: 0,
   lines: 0,
+  hasNewWarning: false,
   alsoOpens: joinDiffs([]),
   findAllChanges: () => completedTask(joinDiffs([])),
 })
@@ -57,11 +62,15 @@ export function* verifyEdit(proposed: ProposedEdit, denial: Denial, search: Sear
   if (cluster.findObstacle()?.key === denial.obstacle.key) return undefined
   if (proposed.preference === 'correction' && changesOtherKinds(denial, cluster)) return undefined
   const { enabled, inAsked, complete } = yield* findSideEffects(start, proposed, questions, options)
-  const verified = { ...proposed, alsoOpens: enabled, findAllChanges: complete }
+  const verified = { ...proposed, alsoOpens: enabled, findAllChanges: complete, hasNewWarning: false }
   if (isPasted && enabled.permissions.some(isForEveryone)) return undefined
   if (closesAny(verified)) return undefined
   const isShared = proposed.preference === 'object at fault' && grantsToOthers(inAsked, proposed)
-  return isShared ? { ...verified, preference: 'unusual' } : verified
+  // A role that gets a dangerous permission can have a warning, which the title already gives.
+  const isChecked = denial.obstacle.sides !== undefined && !options.exact
+  const hasNewWarning =
+    isChecked && (yield* addsWarning(start.snapshot, proposed.snapshot, [...proposed.texts.keys()], options))
+  return { ...verified, hasNewWarning, preference: isShared ? 'unusual' : verified.preference }
 }
 
 /** Whether another subject in the same cluster gains a permission, because a binding in other files shares the edited role. */

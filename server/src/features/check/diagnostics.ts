@@ -37,9 +37,9 @@ import { namedPolicyFindings } from './named-policy-file.ts'
 import { findOptionProblems, keepValidOptions } from './option-problems.ts'
 import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
 import { applyDisableComments } from './suppressed.ts'
-import { lowerIfSwitchedOff } from './switched-off.ts'
 import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
+import { lowerInUnusedFile } from './unused-files.ts'
 
 /** Which files are checked, and which of them the user has named. */
 export interface FileChoice {
@@ -63,7 +63,7 @@ export function checkSnapshot(
     const problems = listCheckedDocuments(file, options).flatMap(document =>
       checkDocument(file.uri, document, settings),
     )
-    return isNamed(file) ? problems : problems.map(problem => lowerIfSwitchedOff(problem, snapshot))
+    return isNamed(file) ? problems : problems.map(problem => lowerInUnusedFile(problem, snapshot))
   }
   return [
     ...files

@@ -14,6 +14,7 @@ import type { Cluster } from '../../workspace/cluster.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { checkBuiltObjects } from './built-findings.ts'
+import { isMissingInMergedFile, withConditionNote } from './chart-files.ts'
 import type { CheckSettings } from './check-settings.ts'
 import { createProblemLimit, type ProblemLimit } from './listed-problems.ts'
 import {
@@ -75,6 +76,7 @@ export function* checkObjectsOfDocument(
     buildsByPath,
     writtenCluster,
   })
+  const printed = ofBuilt.filter(({ isRendered }) => isRendered)
   const inText = [
     ...reports.filter(report => !(chartFile && isForOtherVersions(report, chartFile))),
     ...ofBuilt.filter(
@@ -82,16 +84,14 @@ export function* checkObjectsOfDocument(
     ),
     ...(buildsByPath.size === 0 ? checkUnbuiltWorkloads(uri, document, settings) : []),
   ]
+    .filter(report => !(snapshot && file && isMissingInMergedFile(report, file, snapshot)))
+    .map(report => (chartFile ? withConditionNote(report, printed, chartFile) : report))
 
   const rendered = built.filter(({ object }) => object.rendered)
   if (!builtSettings || rendered.length === 0) return inText
   const withoutCluster = { ...builtSettings, lookUp: undefined, limit: createProblemLimit(settings) }
   const alone = inText.length === 0 ? [] : yield* checkBuiltObjects(document.document, rendered, withoutCluster)
-  return mergeRenderedFindings(
-    inText,
-    ofBuilt.filter(({ isRendered }) => isRendered),
-    alone,
-  )
+  return mergeRenderedFindings(inText, printed, alone)
 }
 
 /** A rule asks for other objects, so the editor has to check the document again when these change. */

@@ -63,7 +63,7 @@ function getLineText(document: YamlDocument, offset: number): string {
   return document.text.slice(starts[line], starts[line + 1])
 }
 
-const findStartOffset = ({ object, finding: { at } }: SourceFinding): number =>
+export const findStartOffset = ({ object, finding: { at } }: SourceFinding): number =>
   (at.span ?? spanOfPlace(object.document.root, at)).start
 
 const ABOUT_VERSIONS = ['apiserver/no-kind-match', 'rbac/resource-not-served']
@@ -84,7 +84,7 @@ export function isForOtherVersions(report: SourceFinding, file: SourceFile): boo
  * Findings in the text and in the output are compared by their line, because an action and its output start at different
  * columns.
  */
-const identifyLine = (report: SourceFinding): string =>
+export const identifyLine = (report: SourceFinding): string =>
   `${report.finding.rule} ${report.object.outerPath} ${lineAt(lineStarts(report.object.document), findStartOffset(report))}`
 
 /**

@@ -9,7 +9,7 @@ import type { GrantedRule } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { isGoFile, isGoSource, mayHaveGoMarkers } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -43,13 +43,14 @@ export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
   const byFile = groupBy(effective, ({ file, marker }) => JSON.stringify([file.path, marker.target]))
   const markerFiles = Array.from(byFile.values(), markers => ({ markers, rules: rulesOfMarkers(markers) }))
   const files = [...snapshot.files.values()].toSorted((a, b) => a.path.length - b.path.length)
-  const generated = Array.from(
-    matchRolesToMarkerFiles(files.flatMap(rolesOfFile), markerFiles),
-    ([{ role }, related]) => ({
-      role,
-      markers: related.flatMap(({ markers }) => markers),
-    }),
-  )
+  const runsGenerator = once(() => files.some(file => /controller-(?:gen|tools)\b/.test(file.text())))
+  const candidates = files
+    .flatMap(rolesOfFile)
+    .filter(({ hasGeneratorLayout }) => hasGeneratorLayout || runsGenerator())
+  const generated = Array.from(matchRolesToMarkerFiles(candidates, markerFiles), ([{ role }, related]) => ({
+    role,
+    markers: related.flatMap(({ markers }) => markers),
+  }))
   return generated.map(role => withWholePackages(role, generated, effective))
 }
 
@@ -86,9 +87,19 @@ const rolesOfFile = memoizeByObject((file: SourceFile) => {
   const hasOnlyRoles = roles.length === objects.length
   return indexRbac(roles).roles.map(role => {
     const { labels, annotations } = role.model.metadata
-    return { role, rules: role.model.rules, isBare: hasOnlyRoles && labels.size + annotations.size === 0 }
+    const isBare = hasOnlyRoles && labels.size + annotations.size === 0
+    const hasGeneratorLayout = areSortedLikeGenerated(role.model.rules) || (isBare && /^\s*---/.test(file.text()))
+    return { role, rules: role.model.rules, isBare, hasGeneratorLayout }
   })
 })
+
+/** controller-gen starts its file with "---", and sorts the rules by API group and the verbs of each rule. */
+function areSortedLikeGenerated(rules: IndexedRole['model']['rules']): boolean {
+  const isSorted = (texts: readonly string[]) => texts.toSorted().join() === texts.join()
+  return (
+    isSorted(rules.flatMap(({ apiGroups }) => apiGroups.slice(0, 1))) && rules.every(({ verbs }) => isSorted(verbs))
+  )
+}
 
 /** `object` can also be what a kustomization builds from the role. */
 export function findGeneratedRole(object: KubernetesObject, snapshot: Snapshot): GeneratedRole | undefined {

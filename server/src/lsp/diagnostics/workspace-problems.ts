@@ -8,7 +8,7 @@ import {
 } from 'vscode-languageserver'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask } from '../../base/task.ts'
-import { isErrorInSwitchedOffFile, SWITCHED_OFF_NOTE } from '../../features/check/switched-off.ts'
+import { findLoweredSeverity, type LoweredSeverity } from '../../features/check/unused-files.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { mayBeManifest } from '../../workspace/supported-objects.ts'
 import type { OpenDocuments } from '../files/documents.ts'
@@ -110,20 +110,20 @@ async function findDiagnostics(
   const fileContext = createFileContext(sources, uri, options)
   const checking = mapTask(file.stream().documents, function* (streamDocument) {
     const checked = yield* checker.getTask(uri, streamDocument, fileContext)
-    const isLowered = checked.problems.map(problem => isErrorInSwitchedOffFile(problem, fileContext.snapshot))
+    const lowered = checked.problems.map(problem => findLoweredSeverity(problem, fileContext.snapshot))
     return moveDiagnostics(checked, streamDocument.line, fileContext.locate).map((diagnostic, index) =>
-      isLowered[index] ? toSwitchedOffWarning(diagnostic) : diagnostic,
+      withLoweredSeverity(diagnostic, lowered[index]),
     )
   })
   const diagnosticsPerDocument = await runCancellable(checking, isStale)
   return diagnosticsPerDocument?.flat().filter(({ severity }) => severity !== DiagnosticSeverity.Hint)
 }
 
-const toSwitchedOffWarning = (diagnostic: Diagnostic): Diagnostic => ({
-  ...diagnostic,
-  severity: DiagnosticSeverity.Warning,
-  message: diagnostic.message + SWITCHED_OFF_NOTE,
-})
+function withLoweredSeverity(diagnostic: Diagnostic, lowered: LoweredSeverity | undefined): Diagnostic {
+  if (!lowered) return diagnostic
+  const severity = lowered.severity === 'warning' ? DiagnosticSeverity.Warning : DiagnosticSeverity.Information
+  return { ...diagnostic, severity, message: `${diagnostic.message} ${lowered.note}` }
+}
 
 /**
  * Whether a file is large and cannot be a manifest. A large file without objects is not parsed, because it was not

@@ -3,7 +3,7 @@
 import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { ExplainContext } from '../../context.ts'
-import type { Obstacle } from '../../remedy.ts'
+import type { Obstacle, ObstacleSide } from '../../remedy.ts'
 import { SIDES } from '../evaluate/selection.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
@@ -13,6 +13,7 @@ import { listNeededConnections, type NeededConnection } from './needed.ts'
 import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
 import { listConnectionRemedies, listCorrectingRemedies, listRemediesInLists } from './remedies.ts'
 import { lacksLabels } from './selectors.ts'
+import type { DenyingSide } from './sides.ts'
 import { ENDS, findDenyingSides } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
@@ -28,7 +29,13 @@ export function findConnectionObstacle(
     // The answer to the request already corrects a misspelled name, which must not open a whole namespace.
     if (findUnknownEnds(needed.request, needed, cluster).some(({ isMistake }) => isMistake)) continue
     const obstacle = findObstacle(needed, { evaluator, cluster })
-    if (obstacle) return { key: JSON.stringify(needed.request), requests: [needed.request], ...obstacle }
+    if (obstacle)
+      return {
+        key: JSON.stringify(needed.request),
+        requests: [needed.request],
+        sides: findDenyingSides(needed, evaluator).map(toObstacleSide),
+        ...obstacle,
+      }
   }
   return undefined
 }
@@ -57,3 +64,9 @@ function findObstacle(
     reason: describeDenyingRule(sides, ['Baseline']) ?? whyInexact,
   }
 }
+
+const toObstacleSide = ({ side, subject, peer }: DenyingSide): ObstacleSide => ({
+  side,
+  subject: subject.workload?.object,
+  peer: peer.type === 'pod' ? { type: 'pod', workload: peer.workload?.object } : { type: 'address' },
+})

@@ -1,0 +1,84 @@
+/** Decides whether an edit that works also fits the repository. docs/allow.md has these rules for users. */
+
+import { type Obstacle, type ObstacleSide, objectsOfEdit, type Remedy } from '../../analyzers/remedy.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { checkDocumentTask } from '../check/diagnostics.ts'
+import { findKeyInTemplate } from './template.ts'
+
+const isFromChart = (object: KubernetesObject | undefined, { chart }: InstalledChart): boolean =>
+  object !== undefined && installedChartOf(object)?.chart === chart
+
+const hasPeerInChart = ({ peer }: ObstacleSide, installed: InstalledChart): boolean =>
+  peer.type === 'pod' && isFromChart(peer.workload, installed)
+
+/** Whether every user of a chart needs the edit, so that it belongs in a template. Lists in the values are for other peers. */
+export const isInternalToChart = ({ sides = [] }: Obstacle, installed: InstalledChart): boolean =>
+  sides.every(side => hasPeerInChart(side, installed))
+
+/**
+ * Whether a remedy, written into a template, would give all users of the chart a caller of one installation. Egress rules are
+ * usually the same for all users, and a template with a namespaceSelector already names pods outside the chart.
+ */
+export function addsCallerToChart(remedy: Remedy, { sides = [] }: Obstacle, snapshot: Snapshot): boolean {
+  const ingress = sides.find(({ side }) => side === 'ingress')
+  if (!ingress || remedy.correction) return false
+  return remedy.edits.some(edit => {
+    const objects = objectsOfEdit(edit)
+    const installed = objects[0] && installedChartOf(objects[0])
+    // An application of these files is the chart's one installation.
+    if (!installed || installed.inlineValues || hasPeerInChart(ingress, installed)) return false
+    if (ingress.subject && !isFromChart(ingress.subject, installed)) return false
+    return ingress.peer.type === 'address' || !objects.some(object => hasNamespaceSelector(object, snapshot))
+  })
+}
+
+/** Also finds one in a disabled block. */
+function hasNamespaceSelector(built: KubernetesObject, snapshot: Snapshot): boolean {
+  const template = findKeyInTemplate(built, [...built.path, 'spec'], snapshot)?.text ?? built.document.text
+  return /\bnamespaceSelector:/.test(template)
+}
+
+/** Whether an edit gives its files a new error or warning of `check`. */
+export function* addsWarning(
+  before: Snapshot,
+  after: Snapshot,
+  uris: readonly string[],
+  options: CheckOptions,
+): Task<boolean> {
+  const rulesAfter = yield* listBrokenRules(after, uris, options)
+  if (rulesAfter.size === 0) return false
+  const rulesBefore = yield* listBrokenRules(before, uris, options)
+  return [...rulesAfter].some(([rule, problems]) => problems.length > (rulesBefore.get(rule)?.length ?? 0))
+}
+
+/** The errors and warnings of some files, by rule. */
+function* listBrokenRules(snapshot: Snapshot, uris: readonly string[], options: CheckOptions) {
+  const documents = uris.flatMap(uri =>
+    (snapshot.files.get(uri)?.stream().documents ?? []).map(document => ({ uri, document })),
+  )
+  const problems = (yield* mapTask(documents, ({ uri, document }) =>
+    checkDocumentTask(uri, document, { ...options, snapshot }),
+  )).flat()
+  return groupBy(
+    problems.filter(({ severity }) => severity === 'error' || severity === 'warning'),
+    ({ rule }) => rule,
+  )
+}
+
+/** Whether a remedy puts an error about one namespace into a ClusterRole that an earlier remedy of the same edit has created. */
+export function widensNewClusterRole({ edits }: Remedy, { requests }: Obstacle, earlier: readonly Remedy[]): boolean {
+  if (!requests.some(request => 'verb' in request && request.namespace)) return false
+  const newNames = earlier
+    .flatMap(remedy => remedy.edits.flatMap(edit => ('values' in edit ? edit.values : [])))
+    .flatMap(({ kind, metadata }) => (kind === 'ClusterRole' ? metadata.name : []))
+  return edits.some(
+    edit =>
+      'object' in edit && edit.object.kind === 'ClusterRole' && newNames.includes(readObjectName(edit.object).name),
+  )
+}

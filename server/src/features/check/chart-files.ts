@@ -1,0 +1,38 @@
+/** Adjusts the findings in the text of a chart's files, which is not what the chart prints. */
+import { listAnd } from '../../base/wording.ts'
+import { findDocumentBranches } from '../../workspace/answers/template-conditions.ts'
+import { isNamedByTemplate } from '../../workspace/charts/named-files.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { createBranchFinder } from '../../yaml/template/branches.ts'
+import type { SourceFinding } from './object-findings.ts'
+import { findStartOffset, identifyLine } from './rendered-findings.ts'
+
+/** A template can merge a file with others, so the fields that this file lacks are no mistake. The merged object is checked. */
+export function isMissingInMergedFile(report: SourceFinding, file: SourceFile, { project }: Snapshot): boolean {
+  const { analyzer, finding, object } = report
+  if (!finding.apiServer || !analyzer.storage) return false
+  const isMissingField = finding.at.path.length === object.path.length || !nodeAt(object.document.root, finding.at.path)
+  return isMissingField && isNamedByTemplate(file.path, project().charts)
+}
+
+/** Adds its conditions to an error in a template's text that no rendering has. They tell which value makes the chart invalid. */
+export function withConditionNote(
+  report: SourceFinding,
+  printed: readonly SourceFinding[],
+  file: SourceFile,
+): SourceFinding {
+  const { finding, object } = report
+  if (!finding.apiServer || printed.some(twin => identifyLine(twin) === identifyLine(report))) return report
+  const blocks = createBranchFinder(
+    object.document.text,
+    findDocumentBranches(file).get(object.outer) ?? [],
+  )(findStartOffset(report))
+  const conditions = blocks.flatMap(block => /^(?:if|with) (.*\.Values\..*)$/.exec(block)?.[1] ?? [])
+  if (conditions.length === 0) return report
+  return {
+    ...report,
+    finding: { ...finding, message: `${finding.message} The line depends on ${listAnd(conditions)}.` },
+  }
+}
