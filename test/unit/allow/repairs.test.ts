@@ -117,6 +117,57 @@ spec:
   })
 })
 
+describe('a port that matches nothing', () => {
+  const DB = workload('shop/db').replace('8080 }', '8080, name: sql }, { containerPort: 7000 }')
+  const fromCounter = (...ports: (string | number)[]) =>
+    `{ from: [${pods('counter')}], ports: [${ports.map(port => `{ port: ${port} }`).join(', ')}] }`
+  function firstEdit(rules: string, db = DB, request = REQUEST) {
+    const text = workload('shop/counter') + db + policy('shop/db', 'app: db', `ingress: [${rules}]`)
+    const { titles, texts } = allow({ 'a.yaml': text }, request)
+    return { title: titles[0] ?? '', text: texts[0] ?? '' }
+  }
+
+  it.each([
+    ['the only name of its rule', fromCounter('tls'), /^Change port tls to port sql /],
+    ['a similar name', fromCounter(7000, 'sqll'), /^Change port sqll to port sql /],
+    ['a similar number, also without a Service', fromCounter(7000, 8081), /^Change port 8081 to port 8080 /],
+  ])('is replaced if it is %s', (_, rules, expected) => {
+    assert.match(firstEdit(rules).title, expected)
+  })
+
+  it.each([
+    ['another name next to a port that works', fromCounter(7000, 'metrics')],
+    [
+      'a name, and another rule has the port',
+      `${fromCounter('metrics')}, { from: [${pods('a')}], ports: [{ port: sql }] }`,
+    ],
+    ['a number that is not similar', fromCounter(9100)],
+  ])('stays if it is %s', (_, rules) => {
+    assert.match(firstEdit(rules).title, /^Allow/)
+  })
+
+  it('stays if the program is configured with the number', () => {
+    const db = DB.replace('image: app', "image: app, args: ['--admin=:8081']")
+    assert.match(firstEdit(fromCounter(8081), db).title, /^Allow/)
+  })
+
+  it('becomes a number if the container port has no name', () => {
+    assert.match(firstEdit(fromCounter('tls'), workload('shop/db')).title, /^Change port tls to port 8080 /)
+  })
+
+  it('becomes the requested port if all ports of the Service are closed', () => {
+    const db = DB + service('shop/db', 'db').replace('8080 }', '8080 }, { port: 7000 }')
+    const { title } = firstEdit(fromCounter(5555), db, 'shop/counter -> shop/db 7000')
+    assert.match(title, /^Change port 5555 to port 7000 /)
+  })
+
+  it('is replaced together with a misspelled peer', () => {
+    const { title, text } = firstEdit(fromCounter(80).replace('counter', 'countre'), DB + service('shop/db', 'db'))
+    assert.match(title, /^Change "app: countre" to "app: counter" and port 80 to port 8080 /)
+    assert.ok(text.includes(`ingress: [${fromCounter(8080)}]`))
+  })
+})
+
 describe('a rule that lists peers of this sort', () => {
   const titlesFor = (peers: string, request: string) =>
     allow(

@@ -1,11 +1,12 @@
-/** The edits that replace a part which `check` warns about, instead of adding next to it. */
+/** The edits that replace a port or label which matches nothing, instead of adding next to it. */
 
 import type { ConnectionChange, ConnectionEnd } from '../../../api/diff.ts'
+import { listAnd } from '../../../base/wording.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { selectsLabels } from '../../../objects/selectors.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import type { Correction } from '../../remedy.ts'
-import { findRuleCorrection, type RuleCorrection } from '../diagnosis/corrections.ts'
+import { findRuleCorrections, haveEvidence, type RuleCorrection } from '../diagnosis/corrections.ts'
 import { withoutTypo } from '../diagnosis/label-typo.ts'
 import type { SubjectMistake } from '../diagnosis/subject.ts'
 import { diagnoseSubject } from '../diagnosis/subject.ts'
@@ -53,20 +54,22 @@ function correctRule(
 ): SideCorrection | undefined {
   const { side, subject, peer, ports } = denying
   const ends = { otherEnd: peer, destination: side === 'egress' ? peer : subject }
-  const [correction] = indexed.policy[side]
-    .flatMap(rule => ports.flatMap(port => findRuleCorrection(rule, { ...ends, port }, target) ?? []))
-    .filter(({ isCertain }) => isCertain)
-  if (!correction) return undefined
-  const { change, written, meant } = correction
+  const corrections = indexed.policy[side]
+    .flatMap(rule => ports.map(port => findRuleCorrections(rule, { ...ends, port }, target)))
+    .find(ofRule => haveEvidence(ofRule, ['warning', 'connection']))
+  if (!corrections) return undefined
   const place = `NetworkPolicy ${indexed.title}`
   return {
     place,
-    title: `Change ${written} to ${meant} in ${place}`,
-    reason: 'port' in correction.part ? `Its pods have no ${written}` : `Nothing in these files has ${written}`,
-    edit: { object: indexed.object, changes: [change] },
-    mayClose: closed => isWithUnseenPods(closed) || closesOnlyPort(closed, correction),
+    title: `Change ${listAnd(corrections.map(({ written, meant }) => `${written} to ${meant}`))} in ${place}`,
+    reason: corrections.map(describeMistake).join('. '),
+    edit: { object: indexed.object, changes: corrections.map(({ change }) => change) },
+    mayClose: closed => isWithUnseenPods(closed) || corrections.some(correction => closesOnlyPort(closed, correction)),
   }
 }
+
+const describeMistake = ({ part, written }: RuleCorrection): string =>
+  'port' in part ? `Its pods have no ${written}` : `Nothing in these files has ${written}`
 
 /** The pods that only the misspelled label selects are in no file. */
 const isWithUnseenPods = ({ from, to }: ConnectionChange): boolean => [from, to].some(isUnseen)

@@ -13,6 +13,14 @@ import type { PolicyInCluster } from '../pod-policies.ts'
 import { formatLabelEntry, withoutTypo, writeTypoCorrection } from './label-typo.ts'
 import { diagnosePeer, type PeerMistake } from './peer.ts'
 import { diagnosePorts, type PortMistake } from './port.ts'
+import {
+  type Evidence,
+  findMistypedPortNumber,
+  findWrongPortName,
+  isServedByPod,
+  type PortReplacement,
+  type WantedPort,
+} from './wanted-port.ts'
 
 export interface RuleCorrection {
   /** What is wrong. */
@@ -23,8 +31,7 @@ export interface RuleCorrection {
   /** '"app: countre"', 'port 7410' */
   written: string
   meant: string
-  /** `check` warns about it. */
-  isCertain: boolean
+  evidence: Evidence
 }
 
 /** One side of a connection, as a rule sees it. */
@@ -34,36 +41,75 @@ export interface SideOfConnection {
   port: Port
 }
 
-/** The correction after which a rule of a NetworkPolicy allows a connection. */
-export function findRuleCorrection(
+/** The corrections after which a rule of a NetworkPolicy allows a connection: of a peer, a port or both. Empty if none do. */
+export function findRuleCorrections(
   rule: NetworkPolicyRule,
-  { otherEnd, destination, port }: SideOfConnection,
+  ends: SideOfConnection,
   target: PolicyInCluster,
-): RuleCorrection | undefined {
-  if (target.policy.extension) return undefined
+): RuleCorrection[] {
+  if (target.policy.extension) return []
+  const { otherEnd, destination, port } = ends
   const context = { namespace: namespaceOfPolicy(target.policy) }
   const hasPeer = (candidate: NetworkPolicyRule) => matchPeers(candidate, otherEnd, context) !== false
   const hasPort = (candidate: NetworkPolicyRule) => opensPort(candidate, port.protocol, port.port, destination)
-  if (hasPeer(rule) === hasPort(rule)) return undefined
-  const corrections = hasPeer(rule)
-    ? diagnosePorts(rule, target).map(mistake => correctPort(mistake, rule))
-    : rule.peers.flatMap(peer => correctPeer(peer, diagnosePeer(peer, rule, target), rule) ?? [])
-  return corrections.find(({ corrected }) => hasPeer(corrected) && hasPort(corrected))
+  const parts = [
+    { matches: hasPeer, listCorrections: () => listPeerCorrections(rule, target) },
+    { matches: hasPort, listCorrections: () => listPortCorrections(rule, ends, target) },
+  ]
+  const corrections: RuleCorrection[] = []
+  for (const { matches, listCorrections } of parts) {
+    if (matches(rule)) continue
+    const correction = listCorrections().find(({ corrected }) => matches(corrected))
+    if (!correction) return []
+    corrections.push(correction)
+  }
+  return corrections
 }
 
-export const writePortCorrection = ({ port, meant }: PortMistake): Change => ({
+/** Whether there are corrections, and each has one of these kinds of evidence. */
+export const haveEvidence = (corrections: readonly RuleCorrection[], accepted: readonly Evidence[]): boolean =>
+  corrections.length > 0 && corrections.every(({ evidence }) => accepted.includes(evidence))
+
+const listPeerCorrections = (rule: NetworkPolicyRule, target: PolicyInCluster): RuleCorrection[] =>
+  rule.peers.flatMap(peer => correctPeer(peer, diagnosePeer(peer, rule, target), rule) ?? [])
+
+function listPortCorrections(
+  rule: NetworkPolicyRule,
+  { destination, port }: SideOfConnection,
+  target: PolicyInCluster,
+): RuleCorrection[] {
+  if (destination.type === 'address') return []
+  const wanted = { ...port, pod: destination }
+  const replacements = [
+    ...diagnosePorts(rule, target).map(mistake => replaceDiagnosedPort(mistake, wanted, target)),
+    findWrongPortName(rule, wanted, target),
+    findMistypedPortNumber(rule, wanted, target),
+  ]
+  return replacements.flatMap(replacement => (replacement ? correctPort(replacement, rule) : []))
+}
+
+/** If all ports of the pods are closed, the diagnosis names only the first, but any of them can be meant. */
+function replaceDiagnosedPort(mistake: PortMistake, wanted: WantedPort, target: PolicyInCluster): PortReplacement {
+  const { type, port, meant, isCertain } = mistake
+  const isForWanted = type === 'closed' && isServedByPod(wanted, target)
+  return { port, meant: isForWanted ? wanted.port : meant.number, evidence: isCertain ? 'warning' : 'weak' }
+}
+
+const setPort = ({ path }: PolicyPort, value: number | string): Change => ({
   op: 'set',
-  path: [...port.path, 'port'],
-  value: meant.number,
+  path: [...path, 'port'],
+  value,
 })
 
-const correctPort = (mistake: PortMistake, rule: NetworkPolicyRule): RuleCorrection => ({
-  part: mistake.port,
-  corrected: { ...rule, ports: [{ ...mistake.port, port: mistake.meant.number }] },
-  change: writePortCorrection(mistake),
-  written: `port ${mistake.port.port}`,
-  meant: `port ${mistake.meant.number}`,
-  isCertain: mistake.isCertain,
+export const writePortCorrection = ({ port, meant }: PortMistake): Change => setPort(port, meant.number)
+
+const correctPort = ({ port, meant, evidence }: PortReplacement, rule: NetworkPolicyRule): RuleCorrection => ({
+  part: port,
+  corrected: { ...rule, ports: [{ ...port, port: meant }] },
+  change: setPort(port, meant),
+  written: `port ${port.port}`,
+  meant: `port ${meant}`,
+  evidence,
 })
 
 function correctPeer(
@@ -81,6 +127,6 @@ function correctPeer(
     change: writeTypoCorrection(typo),
     written: `"${formatLabelEntry(typo.written)}"`,
     meant: `"${formatLabelEntry(typo.meant)}"`,
-    isCertain: mistake.type !== 'pod-typo' || mistake.isCertain,
+    evidence: mistake.type !== 'pod-typo' || mistake.isCertain ? 'warning' : 'weak',
   }
 }

@@ -45,7 +45,7 @@ export interface PortMistake {
 export function diagnosePorts(rule: NetworkPolicyRule, target: PolicyInCluster): PortMistake[] {
   if (rule.incomplete || target.policy.podSelector.incomplete) return []
   if (rule.direction === 'Egress' && rule.ports.length > 1 && rule.peers.some(isEveryPod)) return []
-  const singlePorts = rule.ports.filter(({ port, endPort }) => typeof port === 'number' && endPort === undefined)
+  const singlePorts = rule.ports.filter(isSingleNumber)
   const pods = singlePorts.length === 0 ? [] : destinationsOfRule(rule, target)
   if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
   const destinations = { rule, pods, exposedPorts: listExposedPorts(pods, target) }
@@ -53,6 +53,18 @@ export function diagnosePorts(rule: NetworkPolicyRule, target: PolicyInCluster):
     .filter(port => !isServed(port, destinations))
     .flatMap(port => findServicePort(port, destinations, target) ?? findWrongNumber(port, destinations, target) ?? [])
 }
+
+/** The single numbers of a rule that none of its destinations serves. Empty unless the files have all destinations. */
+export function listUnservedPorts(rule: NetworkPolicyRule, target: PolicyInCluster): PolicyPort[] {
+  if (rule.incomplete || target.policy.podSelector.incomplete) return []
+  const pods = destinationsOfRule(rule, target)
+  if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
+  const destinations = { rule, pods, exposedPorts: listExposedPorts(pods, target) }
+  if (!namesKnownPods(destinations, target)) return []
+  return rule.ports.filter(port => isSingleNumber(port) && !isServed(port, destinations))
+}
+
+const isSingleNumber = ({ port, endPort }: PolicyPort): boolean => typeof port === 'number' && endPort === undefined
 
 /** The pods to which the ports of a rule apply. */
 interface Destinations {
@@ -75,7 +87,7 @@ function listExposedPorts(pods: readonly Workload[], target: PolicyInCluster): r
 
 const createExposedPortCache = () => new WeakMap<readonly Workload[], readonly ExposedPort[]>()
 
-function listExposedPortsOfPod(pod: Workload, { lookup }: PolicyInCluster): ExposedPort[] {
+export function listExposedPortsOfPod(pod: Workload, { lookup }: PolicyInCluster): ExposedPort[] {
   const services = lookup.services(pod.namespace, pod.labels).filter(service => isBehind(pod, service))
   return services.flatMap(service =>
     service.ports.flatMap(servicePort => {

@@ -2,7 +2,7 @@
 
 import { editDistance } from '../../../kubernetes/nearest.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
-import { findRuleCorrection } from '../diagnosis/corrections.ts'
+import { findRuleCorrections } from '../diagnosis/corrections.ts'
 import { findLabelTypo } from '../diagnosis/label-typo.ts'
 import { isPeerWithoutPods } from '../diagnosis/peer.ts'
 import { isDnsPort } from '../dns.ts'
@@ -83,9 +83,8 @@ function chooseRepair(placed: PlacedRule, side: SideResult): Pick<ClosestRule, '
   const destination = destinationOfSide(side)
   const isPortMissing = evaluation.portMatches === false
   const nearPeer = isPortMissing ? undefined : findNearPeer(evaluation, side)
-  const correction =
-    (isPortMissing || nearPeer) &&
-    findRuleCorrection(evaluation.rule, { otherEnd: side.otherEnd, destination, port: side.port }, target)
+  const ends = { otherEnd: side.otherEnd, destination, port: side.port }
+  const [correction] = isPortMissing || nearPeer ? findRuleCorrections(evaluation.rule, ends, target) : []
   if (correction)
     return { repair: 'correction', nearPeer: evaluation.peers.find(({ peer }) => peer === correction.part) }
   const repair = isPortMissing ? classifyPortRepair(evaluation, side) : classifyPeerRepair(evaluation, side, target)

@@ -1,9 +1,9 @@
 import type { ContainerPort } from '../../../cluster/workload.ts'
 import { portNameProblem } from '../../../kubernetes/names.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import type { PolicyPort } from '../model.ts'
+import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
 import { allPolicyRules } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import type { PolicyInCluster } from '../pod-policies.ts'
 import { destinationsOfRule, selectsWholeNamespace } from '../selected-pods.ts'
 
 export interface NamedPort {
@@ -18,22 +18,23 @@ export interface NamedPort {
 }
 
 /** Named ports of rules whose pods are in the files. */
-export function listNamedPorts(target: PolicyContext): NamedPort[] {
+export const listNamedPorts = (target: PolicyInCluster): NamedPort[] =>
+  allPolicyRules(target.policy).flatMap(rule => listNamedPortsOfRule(rule, target))
+
+export function listNamedPortsOfRule(rule: NetworkPolicyRule, target: PolicyInCluster): NamedPort[] {
   // A program completes a policy without a name, usually also its selector and the pods' ports.
   if (target.policy.metadata.name === '') return []
-  return allPolicyRules(target.policy).flatMap(rule => {
-    const named = rule.ports.flatMap(port =>
-      typeof port.port === 'string' && isPortName(port.port) ? [{ port, name: port.port }] : [],
-    )
-    if (named.length === 0 || rule.incomplete || target.policy.podSelector.incomplete) return []
-    const pods = destinationsOfRule(rule, target)
-    if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
-    const ports = pods.flatMap(pod => pod.ports)
-    const wide = selectsWholeNamespace(rule, target)
-    const listed = new Set(named.map(({ name }) => name))
-    return named.map(namedPort => ({ ...namedPort, listed, ports, wide }))
-  })
+  const named = rule.ports.flatMap(port =>
+    typeof port.port === 'string' && isPortName(port.port) ? [{ port, name: port.port }] : [],
+  )
+  if (named.length === 0 || rule.incomplete || target.policy.podSelector.incomplete) return []
+  const pods = destinationsOfRule(rule, target)
+  if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
+  const ports = pods.flatMap(pod => pod.ports)
+  const wide = selectsWholeNamespace(rule, target)
+  const listed = new Set(named.map(({ name }) => name))
+  return named.map(namedPort => ({ ...namedPort, listed, ports, wide }))
 }
 
 /** Other rules report names that kube-apiserver rejects. */
-const isPortName = (text: string): boolean => !hasPlaceholder(text) && portNameProblem(text) === undefined
+export const isPortName = (text: string): boolean => !hasPlaceholder(text) && portNameProblem(text) === undefined

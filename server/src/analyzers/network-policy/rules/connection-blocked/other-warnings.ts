@@ -1,6 +1,6 @@
 import type { Workload } from '../../../../cluster/workload.ts'
 import { selectsLabels } from '../../../../objects/selectors.ts'
-import { findRuleCorrection } from '../../diagnosis/corrections.ts'
+import { findRuleCorrections, haveEvidence } from '../../diagnosis/corrections.ts'
 import { withoutTypo } from '../../diagnosis/label-typo.ts'
 import { diagnoseSubject } from '../../diagnosis/subject.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
@@ -16,7 +16,9 @@ export function isExplainedByOtherWarning(
   const [subject, peer] = side === 'ingress' ? [to, from] : [from, to]
   const ends = { otherEnd: toCautiousEndpoint(peer, context), destination: toCautiousEndpoint(to, context), port }
   const hasCorrection = ({ policy, object }: IndexedPolicy) =>
-    policy[side].some(rule => findRuleCorrection(rule, ends, { ...context, policy, object })?.isCertain)
+    policy[side].some(rule =>
+      haveEvidence(findRuleCorrections(rule, ends, { ...context, policy, object }), ['warning']),
+    )
   return (
     policies.some(hasCorrection) ||
     context.index.inNamespace(subject.namespace).some(indexed => missesWorkload(indexed, subject, context))

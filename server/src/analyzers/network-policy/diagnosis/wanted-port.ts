@@ -1,0 +1,95 @@
+/** Finds the port of a rule that matches nothing, and was probably meant as the port of a given connection. */
+import { readPodSettings } from '../../../cluster/read-settings.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import { editDistance, findNearestWord } from '../../../kubernetes/nearest.ts'
+import { listScalarTexts } from '../../../yaml/walk.ts'
+import { protocolOfPort } from '../defaults.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import type { Port } from '../evaluate/port-set.ts'
+import { opensPort } from '../evaluate/ports.ts'
+import { isPortName, listNamedPortsOfRule } from '../lint/named-ports.ts'
+import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
+import type { PolicyInCluster } from '../pod-policies.ts'
+import { destinationsOfRule } from '../selected-pods.ts'
+import { listExposedPortsOfPod, listUnservedPorts } from './port.ts'
+
+/** The destination of a connection, and its port. */
+export interface WantedPort extends Port {
+  pod: PodEndpoint
+}
+
+/**
+ * How sure a correction is. warning: `check` warns about the mistake. connection: only the wanted connection shows the
+ * mistake. weak: the written value may be right.
+ */
+export type Evidence = 'warning' | 'connection' | 'weak'
+
+export interface PortReplacement {
+  port: PolicyPort
+  meant: string | number
+  evidence: Evidence
+}
+
+/**
+ * An unknown name can also be a port that is disabled, such as "metrics". So it must be similar to the name of the wanted
+ * port, or else the rule must have no other port, and no other rule of the policy may be for the wanted port.
+ */
+export function findWrongPortName(
+  rule: NetworkPolicyRule,
+  wanted: WantedPort,
+  target: PolicyInCluster,
+): PortReplacement | undefined {
+  const declared = findDeclaredPort(wanted)
+  if (!declared) return undefined
+  const unknownNames = listNamedPortsOfRule(rule, target).filter(
+    ({ port, name, ports }) => protocolOfPort(port) === wanted.protocol && !ports.some(known => known.name === name),
+  )
+  const isOnlyCandidate = rule.ports.length === 1 && !isListedInPolicy(rule, wanted, target)
+  const misnamed = unknownNames.find(
+    ({ name }) => isOnlyCandidate || findNearestWord(name, [declared.name]) !== undefined,
+  )
+  const meant = isPortName(declared.name) ? declared.name : declared.port
+  return misnamed && { port: misnamed.port, meant, evidence: misnamed.wide ? 'weak' : 'warning' }
+}
+
+/** A number that is one edit from the wanted port, while the pods serve only the wanted port. */
+export function findMistypedPortNumber(
+  rule: NetworkPolicyRule,
+  wanted: WantedPort,
+  target: PolicyInCluster,
+): PortReplacement | undefined {
+  const isSimilar = (port: PolicyPort) =>
+    protocolOfPort(port) === wanted.protocol && editDistance(`${port.port}`, `${wanted.port}`, 1) !== undefined
+  if (!rule.ports.some(isSimilar) || !isServedByPod(wanted, target)) return undefined
+  const pods = destinationsOfRule(rule, target)
+  const port = listUnservedPorts(rule, target).find(
+    unserved => isSimilar(unserved) && !pods.some(pod => isConfiguredWith(pod, `${unserved.port}`, target)),
+  )
+  return port && { port, meant: wanted.port, evidence: 'connection' }
+}
+
+/** Whether a container declares the port, or a Service sends to it. */
+export function isServedByPod(wanted: WantedPort, target: PolicyInCluster): boolean {
+  const { workload } = wanted.pod
+  const exposedPorts = workload ? listExposedPortsOfPod(workload, target) : []
+  return (
+    findDeclaredPort(wanted) !== undefined ||
+    exposedPorts.some(({ number, servicePort }) => number === wanted.port && servicePort.protocol === wanted.protocol)
+  )
+}
+
+const findDeclaredPort = ({ pod, port, protocol }: WantedPort) =>
+  pod.ports.find(declared => declared.port === port && declared.protocol === protocol)
+
+/** Whether a rule in the same direction lists the port. */
+function isListedInPolicy({ direction }: NetworkPolicyRule, wanted: WantedPort, { policy }: PolicyInCluster): boolean {
+  const rules = direction === 'Ingress' ? policy.ingress : policy.egress
+  return rules.some(rule => rule.ports.length > 0 && opensPort(rule, wanted.protocol, wanted.port, wanted.pod))
+}
+
+/** Whether a built workload or its ConfigMaps have the number, so that the program may listen on it. */
+function isConfiguredWith(workload: Workload, number: string, { cluster }: PolicyInCluster): boolean {
+  const settings = readPodSettings(workload, name => cluster.findConfigMap(workload.namespace, name))
+  const texts = [...listScalarTexts(workload.object.root), ...settings.map(({ text }) => text)]
+  return texts.some(text => text.split(/\D+/).includes(number))
+}
