@@ -36,7 +36,7 @@ export interface Remedy {
    * order. They are left out if the user asks for an exact edit.
    */
   isUsual?: boolean
-  /** It replaces a part that `check` warns about. It comes before all others, unless the user asks for an exact edit. */
+  /** It replaces a mistake that was meant for this request. It comes before all others, unless the user asks for an exact edit. */
   correction?: Correction
   /** What else the user can do, as a sentence. */
   advice?: string | undefined

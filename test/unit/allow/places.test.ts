@@ -71,12 +71,11 @@ describe('in a chart', () => {
     assert.ok(Object.values(written(files, 'news/web -> news/db 8080'))[0]?.includes(`${rule}  - from:`))
   })
 
-  it('prints the policy for a caller of one installation, and says that a template would give it to all users', () => {
+  it('prints the policy for a caller of one installation', () => {
     const workspace = openWorkspace(sourcesOf(chart(workload('db') + workload('web') + denyAll('db'))))
     const editsFor = (source: string) => workspace.allow(`${source} -> default/db 8080`).edits
-    const [printed, ...others] = editsFor('10.1.2.3')
+    const [printed] = editsFor('10.1.2.3')
     assert.match(printed?.objects ?? '', /10\.1\.2\.3/)
-    assert.match(others.map(({ title }) => title).join(), /fixed for every user of the chart/)
     assert.match(editsFor('ops/(app=probe)')[0]?.objects ?? '', /app: probe/)
     assert.deepEqual(
       editsFor('web')
@@ -84,6 +83,11 @@ describe('in a chart', () => {
         .map(({ objects, files }) => [objects, files.length]),
       [[undefined, 1]],
     )
+  })
+
+  it('says that an address in an egress rule of a template applies to all users', () => {
+    const workspace = openWorkspace(sourcesOf(chart(workload('db') + denyAll('db').replace('Ingress', 'Egress'))))
+    assert.match(workspace.allow('db -> 10.1.2.3 8080').edits[0]?.title ?? '', /fixed for every user of the chart/)
   })
 
   it('adds a template instead of changing all objects of a range', () => {
