@@ -5,6 +5,7 @@ import { type KubernetesObject, labelsAddedToSelectors } from '../../objects/obj
 import type { LabelSelector, Labels } from '../../objects/selectors.ts'
 import { selectsLabels } from '../../objects/selectors.ts'
 import type { FixPlan, Json } from '../../yaml/change.ts'
+import { listsApiServerPort } from './api-server.ts'
 import { protocolOfPort } from './defaults.ts'
 import { DNS_LABELS, dnsContainerPorts } from './dns-pod.ts'
 import { type Reason, truthOfReason, verdictAtPort } from './evaluate/decision.ts'
@@ -104,6 +105,13 @@ export const isDnsPort = (port: PolicyPort, protocol: DnsProtocol): boolean =>
   (port.isAnyProtocol || protocolOfPort(port) === protocol) &&
   (port.port === 53 || port.port === 5353 || port.port === 'dns' || port.port === 'dns-tcp')
 
+/** Addresses can be reached without DNS, and pods get that of kube-apiserver from their environment. */
+export function needsNames(rule: NetworkPolicyRule): boolean {
+  const { peers, ports } = rule
+  if (peers.length === 0) return !listsApiServerPort(rule)
+  return peers.some(({ ipBlock }) => !ipBlock) && !(ports.length === 1 && listsApiServerPort(rule))
+}
+
 /** Allows the cluster DNS. */
 const DNS_RULE = {
   to: [
@@ -119,11 +127,13 @@ const DNS_RULE = {
 }
 
 /** With labels added to its matchLabels, the peer would match no DNS pods. */
-export function buildDnsRuleNextTo(object: KubernetesObject): Json {
-  if (labelsAddedToSelectors(object).size === 0) return DNS_RULE
+export function buildDnsRule(addedLabels: Labels): Json {
+  if (addedLabels.size === 0) return DNS_RULE
   const podSelector = { matchExpressions: [{ key: 'k8s-app', operator: 'In', values: ['kube-dns'] }] }
   return { ...DNS_RULE, to: DNS_RULE.to.map(peer => ({ ...peer, podSelector })) }
 }
+
+export const buildDnsRuleNextTo = (object: KubernetesObject): Json => buildDnsRule(labelsAddedToSelectors(object))
 
 /** Adds a rule after the others. */
 export const allowDnsFix = (policy: NetworkPolicy, object: KubernetesObject): FixPlan => ({

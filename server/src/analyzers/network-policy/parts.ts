@@ -35,14 +35,15 @@ export function directionPlace(policy: NetworkPolicy, type: Direction): Place {
   return at < 0 ? atKey(policy.podSelector.path) : atValue([...policySpecPath(policy), 'policyTypes', at])
 }
 
-/** Adds a rule after the others. */
-export function appendNetworkRule(
+/** Adds rules after the others. */
+export function appendNetworkRules(
   target: Parameters<typeof hasDirectionSection>[0],
   direction: Direction,
-  value: Json,
-): Change {
+  values: Json[],
+): Change[] {
   const path = sectionPath(target.policy, direction)
-  if (rulesForDirection(target.policy, direction).length > 0) return { op: 'append', path, value }
-  if (hasDirectionSection(target, direction)) return { op: 'set', path, value: [value] }
-  return { op: 'insert', path: policySpecPath(target.policy), key: SECTIONS[direction], value: [value] }
+  if (rulesForDirection(target.policy, direction).length > 0)
+    return values.map(value => ({ op: 'append', path, value }))
+  if (hasDirectionSection(target, direction)) return [{ op: 'set', path, value: values }]
+  return [{ op: 'insert', path: policySpecPath(target.policy), key: SECTIONS[direction], value: values }]
 }

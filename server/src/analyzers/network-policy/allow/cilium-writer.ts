@@ -24,7 +24,7 @@ import type { DenyingSide } from './sides.ts'
 import { type EditContext, isOnlyForPeer, isOnlyForPorts, type PolicyWriter } from './writer.ts'
 
 export function createCiliumWriter(denying: DenyingSide, context: EditContext): PolicyWriter {
-  const { side, subject, ports, mayBeApart } = denying
+  const { side, subject, ports, mayBeApart, addsDns } = denying
   const lookupRules = writeDnsLookupRules(denying, context)
   const lacksOnlyLookup = lookupRules.length > 0 && hasRuleForName(denying, context)
 
@@ -39,6 +39,7 @@ export function createCiliumWriter(denying: DenyingSide, context: EditContext): 
     return [
       ...lookupRules,
       { ...(peers && { [peers.key]: peers.items }), toPorts: [{ ports: ports.map(writeCiliumPort) }] },
+      ...(addsDns ? [writeDnsRule(context)] : []),
     ]
   }
 
@@ -96,17 +97,22 @@ export function addCiliumRules(
 }
 
 /** toFQDNs only matches the addresses that Cilium has learned through a dns rule. */
-export function writeDnsLookupRules(denying: DenyingSide, { evaluator, cluster }: EditContext): Json[] {
+export function writeDnsLookupRules(denying: DenyingSide, context: EditContext): Json[] {
   const name = dialedDnsName(denying)
   if (name === undefined) return []
-  const patterns = evaluator
+  const patterns = context.evaluator
     .policies('egress', denying.subject)
     .flatMap(({ indexed, selects }) => (selects === true ? dnsLookupsOfPolicy(indexed) : []))
   if (patterns.some(pattern => matchDomainPattern(pattern, name) === true)) return []
   // The first dns rule of a pod blocks every lookup that it does not match.
   const lookup: Json = patterns.length === 0 ? { matchPattern: '*' } : { matchName: name }
-  const toPorts = [{ ports: DNS_PORTS.map(writeCiliumPort), rules: { dns: [lookup] } }]
-  return [{ toEndpoints: [writeEndpointSelector(DNS_POD, undefined, cluster)], toPorts }]
+  return [writeDnsRule(context, lookup)]
+}
+
+/** Allows the cluster DNS. With `lookup`, the queries go through Cilium's proxy. */
+function writeDnsRule({ cluster }: EditContext, lookup?: Json): Json {
+  const toPorts = [{ ports: DNS_PORTS.map(writeCiliumPort), ...(lookup ? { rules: { dns: [lookup] } } : {}) }]
+  return { toEndpoints: [writeEndpointSelector(DNS_POD, undefined, cluster)], toPorts }
 }
 
 /** Whether a rule would allow the connection if Cilium knew the addresses of all names. */

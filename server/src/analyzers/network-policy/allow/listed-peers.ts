@@ -6,7 +6,8 @@ import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { opensPort } from '../evaluate/ports.ts'
 import { type NetworkPolicyRule, networkRuleLabel, type Peer } from '../model.ts'
 import { peersPath } from '../parts.ts'
-import { choosePodLabels, lacksLabels, writePodSelector } from './selectors.ts'
+import { choosePeerLabels } from './conventions.ts'
+import { lacksLabels, type PodChoice, writePodSelector } from './selectors.ts'
 import type { SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
@@ -18,11 +19,11 @@ export function findListedPeerEdit(denying: DenyingSide, context: EditContext): 
     return undefined
   const hasPorts = (rule: NetworkPolicyRule) =>
     ports.every(({ protocol, port }) => opensPort(rule, protocol, port, side === 'egress' ? peer : subject))
+  const pods = choosePeerLabels(peer, denying, context)
   for (const { indexed, selects } of context.evaluator.policies(side, subject)) {
     if (selects !== true || indexed.policy.extension) continue
     for (const rule of indexed.policy[side].filter(hasPorts)) {
-      const change =
-        peer.namespace === subject.namespace ? addPods(rule, peer, context) : addNamespace(rule, peer, context)
+      const change = peer.namespace === subject.namespace ? addPods(rule, peer, pods) : addNamespace(rule, peer, pods)
       const place = `the list of ${side} ${networkRuleLabel(rule)} of NetworkPolicy ${indexed.title}`
       if (change) return { place, edit: { object: indexed.object, changes: [change] } }
     }
@@ -39,15 +40,15 @@ const appendPeer = (rule: NetworkPolicyRule, after: readonly Peer[], value: Json
   value,
 })
 
-function addPods(rule: NetworkPolicyRule, pod: PodEndpoint, { cluster }: EditContext): Change | undefined {
+function addPods(rule: NetworkPolicyRule, pod: PodEndpoint, pods: PodChoice): Change | undefined {
   const localPeers = rule.peers.filter(({ podSelector, namespaceSelector }) => podSelector && !namespaceSelector)
   if (lacksLabels(pod)) return undefined
   const inValues = localPeers.flatMap(({ podSelector }) => addToValues(podSelector, pod.labels) ?? [])
   if (inValues.length > 0 || !isList(localPeers)) return inValues[0]
-  return appendPeer(rule, localPeers, { podSelector: writePodSelector(choosePodLabels(pod, cluster)) })
+  return appendPeer(rule, localPeers, { podSelector: writePodSelector(pods) })
 }
 
-function addNamespace(rule: NetworkPolicyRule, pod: PodEndpoint, { cluster }: EditContext): Change | undefined {
+function addNamespace(rule: NetworkPolicyRule, pod: PodEndpoint, pods: PodChoice): Change | undefined {
   const admitsPod = ({ podSelector }: Peer) => !podSelector || selectsLabels(podSelector, pod.labels)
   const [inValues] = rule.peers
     .filter(admitsPod)
@@ -61,7 +62,7 @@ function addNamespace(rule: NetworkPolicyRule, pod: PodEndpoint, { cluster }: Ed
   if (listsWholeNamespaces || lacksLabels(pod)) return appendPeer(rule, namedPeers, { namespaceSelector })
   return appendPeer(rule, namedPeers, {
     namespaceSelector,
-    podSelector: writePodSelector(choosePodLabels(pod, cluster)),
+    podSelector: writePodSelector(pods),
   })
 }
 

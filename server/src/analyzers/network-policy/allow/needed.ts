@@ -19,6 +19,8 @@ export interface NeededConnection {
   to: Endpoint
   /** Those of the pods. Empty if neither the request nor the files name any. */
   ports: NeededPort[]
+  /** The request names a Service or a host, so the client needs DNS. */
+  isByName: boolean
 }
 
 /** A client repeats a DNS query over TCP if the answer is too large. */
@@ -45,8 +47,14 @@ export const listNeededConnections = (
       return { protocol: seen.protocol, port: seen.port }
     })
     const ports = [...new Map(portsOfPods.map(podPort => [formatNeededPort(podPort), podPort])).values()]
-    return { request, from, to, ports }
+    return { request, from, to, ports, isByName: namesServiceOrHost(connection, cluster) }
   })
+
+function namesServiceOrHost(connection: Connection, cluster: ManifestCluster): boolean {
+  if ('ip' in connection.to) return false
+  const { end, isService = false } = resolveDestination(connection, cluster)
+  return end.type === 'pod' ? isService : end.hostName !== undefined
+}
 
 /** A request without a port means the ports that its destination declares. */
 function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestCluster): NeededPort[] {

@@ -9,9 +9,16 @@ import { findUnknownEnds } from '../explain/unknown-ends.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
 import { indexPolicyPlaces } from '../policy-places.ts'
 import { formatRequestWithLabels, whySubjectIsUnknown } from './ask-with-labels.ts'
+import { editsPolicyWithDns, findMissingDns } from './missing-dns.ts'
 import { listNeededConnections, type NeededConnection } from './needed.ts'
 import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
-import { listConnectionRemedies, listCorrectingRemedies, listRemediesInLists } from './remedies.ts'
+import {
+  listConnectionRemedies,
+  listCorrectingRemedies,
+  listRemediesInLists,
+  listRemediesWithDns,
+  withDnsEdit,
+} from './remedies.ts'
 import { lacksLabels } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'
 import { ENDS, findDenyingSides } from './sides.ts'
@@ -50,7 +57,10 @@ function findObstacle(
   if (refusal !== undefined) return { remedies: [], reason: refusal }
   if (sides.length === 0) return undefined
   const missingFact = whyRuleIsUnwritable(needed, sides)
-  const corrections = listCorrectingRemedies(needed, sides, context, missingFact === undefined)
+  const dns = findMissingDns(needed, sides, context)
+  const corrections = listCorrectingRemedies(needed, sides, context, missingFact === undefined).map(remedy =>
+    dns && !editsPolicyWithDns(remedy, dns, context) ? withDnsEdit(remedy, dns, context) : remedy,
+  )
   if (missingFact !== undefined) return { remedies: corrections, reason: missingFact }
   // Without the labels of a peer, there is no exact edit.
   const unlabeledSides = SIDES.filter(side => lacksLabels(needed[ENDS[side].subject]))
@@ -58,6 +68,7 @@ function findObstacle(
   return {
     remedies: [
       ...corrections,
+      ...(dns ? listRemediesWithDns(needed, sides, dns, context) : []),
       ...listConnectionRemedies(needed, sides, context),
       ...listRemediesInLists(needed, sides, context),
     ],

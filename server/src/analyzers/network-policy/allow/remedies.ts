@@ -68,6 +68,32 @@ export function listConnectionRemedies(
   return narrowRemedies
 }
 
+/** The remedies that also allow DNS. Its rule goes next to the new egress rule, if there is one. */
+export function listRemediesWithDns(
+  needed: NeededConnection,
+  sides: readonly DenyingSide[],
+  dns: DenyingSide,
+  context: EditContext,
+): Remedy[] {
+  if (!sides.some(({ side }) => side === 'egress'))
+    return usualRemedies(needed, sides, context).map(remedy => withDnsEdit(remedy, dns, context))
+  const sidesWithDns = sides.map(side => ({ ...side, addsDns: side.side === 'egress' }))
+  return usualRemedies(needed, sidesWithDns, context).map(remedy => ({
+    ...remedy,
+    title: `${remedy.title}. Also allow DNS for ${dns.subject.title}`,
+  }))
+}
+
+/** Adds a separate edit for DNS to a remedy. */
+export function withDnsEdit(remedy: Remedy, dns: DenyingSide, context: EditContext): Remedy {
+  const dnsEdits = listExactEdits(dns, context).slice(0, 1)
+  return {
+    ...remedy,
+    title: `${remedy.title}. Also allow DNS for ${dns.subject.title} in ${placesInWords(dnsEdits)}`,
+    edits: [...remedy.edits, ...dnsEdits.map(({ edit }) => edit)],
+  }
+}
+
 /** They are not ranked by what they open, so none of them may open more than its title says. */
 function usualRemedies(needed: NeededConnection, sides: readonly DenyingSide[], context: EditContext): Remedy[] {
   const editsOfSides = sides.map(side => listExactEdits(side, context))
@@ -84,7 +110,7 @@ function joinSides(needed: NeededConnection, editsOfSides: readonly SideEdit[][]
 }
 
 export function formatRemedyTitle(
-  { from, to, ports }: Omit<NeededConnection, 'request'>,
+  { from, to, ports }: Pick<NeededConnection, 'from' | 'to' | 'ports'>,
   edits: readonly SideEdit[],
 ): string {
   const connection = `${listAnd(ports.map(formatNeededPort))} from ${endInWords(from)} to ${endInWords(to)}`

@@ -27,6 +27,8 @@ export function stableLabels(pod: PodEndpoint): Labels {
 /** Kubernetes and Helm define these labels, whose values change with each release or run. A flow has them all. */
 const VERSION_KEYS = ['app.kubernetes.io/version', 'helm.sh/chart', 'job-name', 'batch.kubernetes.io/job-name']
 
+export const hasVersionLabel = (labels: Labels): boolean => VERSION_KEYS.some(key => labels.has(key))
+
 function withoutVersions(labels: Labels): Labels {
   const stable = new Map([...labels].filter(([key]) => !VERSION_KEYS.includes(key)))
   return stable.size > 0 ? stable : labels

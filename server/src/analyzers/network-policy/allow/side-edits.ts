@@ -8,15 +8,18 @@ import { type ObjectEdit, pickUnusedName } from '../../remedy.ts'
 import { holdsAsWritten } from '../../truth.ts'
 import { API_SERVER, isApiServer } from '../api-server.ts'
 import { ACCOUNT_KEY } from '../cilium/labels.ts'
+import { isDnsPort, isRuleForDns } from '../dns.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
 import { matchSubject, type SelectedPolicy, selectPolicies } from '../evaluate/selection.ts'
 import { endpointOfWorkload } from '../explain/resolve-ends.ts'
 import { policyApiOf } from '../kinds.ts'
+import type { NetworkPolicyRule } from '../model.ts'
 import { needsCiliumRule } from './cilium-peers.ts'
 import { createCiliumWriter } from './cilium-writer.ts'
+import { chooseSubjectLabels } from './conventions.ts'
 import { createKubernetesWriter } from './kubernetes-writer.ts'
-import { choosePodLabels, lacksLabels } from './selectors.ts'
+import { lacksLabels } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 import type { EditContext, PolicyWriter } from './writer.ts'
 
@@ -42,13 +45,17 @@ export function listSideEdits(denying: DenyingSide, context: EditContext): SideE
 
   const ciliumWriter = createCiliumWriter(denying, context)
   const kubernetesWriter = createKubernetesWriter(denying, context)
+  const generalPolicies = listGeneralPolicies(dedicatedPolicies, isolatingPolicies, denying)
   const changedPolicies = dedicatedPolicies
     .filter(policy => isCiliumPolicy(policy) || !isCiliumRequired)
-    .flatMap(policy => changePolicy(policy, isCiliumPolicy(policy) ? ciliumWriter : kubernetesWriter))
+    .flatMap(policy => {
+      const edits = changePolicy(policy, isCiliumPolicy(policy) ? ciliumWriter : kubernetesWriter, denying)
+      return generalPolicies.includes(policy) ? edits : edits.filter(({ reusesPeer }) => reusesPeer)
+    })
 
   const { apiVersion, kind, writeSpec } = prefersCilium ? ciliumWriter : kubernetesWriter
   const metadata = { name: nameNewPolicy(denying, context), namespace: subject.namespace }
-  const spec = writeSpec(choosePodLabels(subject, cluster, labelsOfIsolatedPods(isolatingPolicies)))
+  const spec = writeSpec(chooseSubjectLabels(subject, context, labelsOfIsolatedPods(isolatingPolicies)))
   const near = neighborsOf(subject, [...new Set([...dedicatedPolicies, ...policies])], cluster)
   return [
     ...changedPolicies,
@@ -72,13 +79,37 @@ function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: Manifest
   return !otherWorkloads.some(workload => holdsAsWritten(matchSubject(indexed, endpointOfWorkload(workload, cluster))))
 }
 
-function changePolicy(policy: IndexedPolicy, writer: PolicyWriter): SideEdit[] {
+/**
+ * The dedicated policies that can get a rule for another peer. None can if the author writes one policy for each rule.
+ * A policy for DNS keeps its purpose too, unless no other policy isolates the pod.
+ */
+function listGeneralPolicies(
+  dedicated: readonly IndexedPolicy[],
+  isolating: readonly IndexedPolicy[],
+  { side, ports }: DenyingSide,
+): readonly IndexedPolicy[] {
+  const withRules = dedicated.filter(({ policy }) => policy[side].length > 0)
+  const isForDns = ({ policy }: IndexedPolicy) => side === 'egress' && policy.egress.every(isOnlyForDns)
+  if (ports.some(({ port }) => port === 53) && withRules.some(isForDns)) return withRules.filter(isForDns)
+  if (withRules.length > 1 && withRules.every(({ policy }) => policy[side].length === 1)) return []
+  return isolating.length > 1 && withRules.some(isForDns) ? withRules.filter(policy => !isForDns(policy)) : dedicated
+}
+
+const isOnlyForDns = (rule: NetworkPolicyRule): boolean =>
+  rule.ports.length === 0
+    ? isRuleForDns(rule, 'UDP')
+    : rule.ports.every(port => isDnsPort(port, 'UDP') || isDnsPort(port, 'TCP'))
+
+/** With `addsDns`, only new rules are written, because the rule for DNS goes next to them. */
+function changePolicy(policy: IndexedPolicy, writer: PolicyWriter, { addsDns }: DenyingSide): SideEdit[] {
   const { object, title } = policy
   const place = isCiliumPolicy(policy) ? title : `NetworkPolicy ${title}`
+  const newRule = { place, edit: { object, changes: writer.addRule(policy), addedPeers: writer.peers ?? [] } }
+  if (addsDns) return [newRule]
   return [
     ...writer.addPorts(policy).map(changes => ({ place, edit: { object, changes }, reusesPeer: true })),
     ...writer.addPeer(policy).map(changes => ({ place, edit: { object, changes } })),
-    { place, edit: { object, changes: writer.addRule(policy), addedPeers: writer.peers ?? [] } },
+    newRule,
   ]
 }
 

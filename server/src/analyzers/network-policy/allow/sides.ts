@@ -20,6 +20,8 @@ export interface DenyingSide {
   isPeerNamespaceGiven: boolean
   /** Whether only the request puts the peer in its namespace, so that the subject may be applied to another one. */
   mayBeApart: boolean
+  /** The edit for this egress also gets a rule for the cluster DNS. */
+  addsDns?: boolean
 }
 
 /** The ends of a connection that are the subject and the peer of each side. */

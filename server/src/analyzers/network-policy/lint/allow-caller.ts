@@ -3,7 +3,7 @@ import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, type Place } from '../../../yaml/path.ts'
-import { appendNetworkRule, directionPlace, hasDirectionSection, sectionPath } from '../parts.ts'
+import { appendNetworkRules, directionPlace, hasDirectionSection, sectionPath } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { prometheusNamespaces } from './admits-caller.ts'
 import type { BlockedRoute } from './blocked-routes.ts'
@@ -28,9 +28,9 @@ export function allowCallerFixes(
   if (namespace === undefined || !isDns1123Label(namespace)) {
     const isWide = target.lookup.workloads(pod.namespace, target.policy.podSelector).length > 1
     const title = `Allow every source ${onPorts}${isWide ? ' (for all pods of this policy)' : ''}`
-    return [{ title, changes: [appendNetworkRule(target, 'Ingress', { ports })] }]
+    return [{ title, changes: appendNetworkRules(target, 'Ingress', [{ ports }]) }]
   }
   const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]
   const title = `Allow namespace ${namespace} ${onPorts}`
-  return [{ title, changes: [appendNetworkRule(target, 'Ingress', { from, ports })] }]
+  return [{ title, changes: appendNetworkRules(target, 'Ingress', [{ from, ports }]) }]
 }

@@ -20,7 +20,7 @@ import { matchPeers } from '../../evaluate/peer.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { opensPort } from '../../evaluate/ports.ts'
 import type { NetworkPolicy, NetworkPolicyRule, Peer } from '../../model.ts'
-import { appendNetworkRule } from '../../parts.ts'
+import { appendNetworkRules } from '../../parts.ts'
 import { findIsolatingPolicies } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { podsMatchingPeer } from '../../selected-pods.ts'
@@ -78,7 +78,10 @@ export function allowApiServerFix(
   const ports = apiServerPorts(cluster)
   const allowPorts = `Allow TCP ${listAnd(ports.map(({ port }) => `${port}`))}`
   if (!indexed.policy.extension)
-    return { title: `${allowPorts} (to every destination)`, changes: [appendNetworkRule(indexed, 'Egress', { ports })] }
+    return {
+      title: `${allowPorts} (to every destination)`,
+      changes: appendNetworkRules(indexed, 'Egress', [{ ports }]),
+    }
   const rule = { toEntities: [API_SERVER_ENTITY], toPorts: [{ ports: ports.map(writeCiliumPort) }] }
   return {
     title: `${allowPorts} to the entity ${API_SERVER_ENTITY}`,

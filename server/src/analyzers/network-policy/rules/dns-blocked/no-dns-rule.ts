@@ -2,9 +2,8 @@ import { isApiClient } from '../../../../cluster/api-client.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { listsApiServerPort } from '../../api-server.ts'
 import { isolatesDirection, namespaceOfPolicy } from '../../defaults.ts'
-import { allowDnsFix, isDnsPort, mayReachDns } from '../../dns.ts'
+import { allowDnsFix, isDnsPort, mayReachDns, needsNames } from '../../dns.ts'
 import { coversSelector } from '../../lint/covers.ts'
 import { canReachDns } from '../../lint/dns-reach.ts'
 import type { NetworkPolicyRule } from '../../model.ts'
@@ -63,13 +62,6 @@ const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
 function isShown({ policy, cluster, lookup }: PolicyContext): boolean {
   const namespace = namespaceOfPolicy(policy)
   return cluster.workloadsIn(namespace).length > 0 || lookup.policiesIn(namespace).length > 1
-}
-
-/** Addresses can be reached without DNS, and pods get that of kube-apiserver from their environment. */
-function needsNames(rule: NetworkPolicyRule): boolean {
-  const { peers, ports } = rule
-  if (peers.length === 0) return !listsApiServerPort(rule)
-  return peers.some(({ ipBlock }) => !ipBlock) && !(ports.length === 1 && listsApiServerPort(rule))
 }
 
 /** For a controller, a rule for port 443 alone is usually meant for kube-apiserver. */

@@ -1,0 +1,97 @@
+/** How the neighboring rules write labels and ports, so that a new rule looks like them. */
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
+import type { Json } from '../../../yaml/change.ts'
+import { protocolOfPort } from '../defaults.ts'
+import { isRuleForDns } from '../dns.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { matchPeer } from '../evaluate/peer.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import type { PolicyPort } from '../model.ts'
+import { allPolicyRules } from '../parts.ts'
+import type { NeededPort } from './needed.ts'
+import { choosePodLabels, hasAllLabels, hasVersionLabel, isWholeWorkload, type PodChoice } from './selectors.ts'
+import type { DenyingSide } from './sides.ts'
+import type { EditContext } from './writer.ts'
+
+const isNetworkPolicy = ({ policy }: IndexedPolicy): boolean => !policy.extension
+
+/** The NetworkPolicies that isolate the subject, and then the others of its namespace. */
+function listNeighbors({ side, subject }: DenyingSide, { evaluator }: EditContext): IndexedPolicy[][] {
+  const selecting = evaluator
+    .policies(side, subject)
+    .flatMap(({ indexed, selects }) => (selects === true ? indexed : []))
+  return [selecting, evaluator.index.inNamespace(subject.namespace)].map(policies => policies.filter(isNetworkPolicy))
+}
+
+/** Chooses the labels of a peer: those of a rule for the same pods, or else those of the peer's own policy. */
+export function choosePeerLabels(pod: PodEndpoint, denying: DenyingSide, context: EditContext): PodChoice {
+  const { namespace } = denying.subject
+  const inRules = listNeighbors(denying, context)
+    .flat()
+    .flatMap(({ policy }) => allPolicyRules(policy).flatMap(({ peers }) => peers))
+    .flatMap(peer => (peer.podSelector && matchPeer(peer, pod, { namespace }) === true ? peer.podSelector : []))
+  return chooseLabelsLike([...inRules, ...listPolicySelectors(pod, context)], pod, context.cluster)
+}
+
+/** Chooses the labels for the selector of a new policy, which include `required`. */
+export const chooseSubjectLabels = (pod: PodEndpoint, context: EditContext, required?: Labels): PodChoice =>
+  chooseLabelsLike(listPolicySelectors(pod, context), pod, context.cluster, required)
+
+const listPolicySelectors = ({ namespace }: PodEndpoint, { evaluator }: EditContext): LabelSelector[] =>
+  evaluator.index
+    .inNamespace(namespace)
+    .filter(isNetworkPolicy)
+    .map(({ policy }) => policy.podSelector)
+
+/** Uses the first selector that selects the pod's workload and no other. The fallback is the workload's own selector. */
+function chooseLabelsLike(
+  selectors: readonly LabelSelector[],
+  pod: PodEndpoint,
+  cluster: ManifestCluster,
+  required: Labels = new Map(),
+): PodChoice {
+  const isSuitable = ({ matchLabels, matchExpressions, incomplete }: LabelSelector) =>
+    !incomplete &&
+    matchExpressions.length === 0 &&
+    matchLabels.size > 0 &&
+    !hasVersionLabel(matchLabels) &&
+    hasAllLabels(pod.labels, matchLabels) &&
+    hasAllLabels(matchLabels, required) &&
+    cluster
+      .workloadsIn(pod.namespace)
+      .every(workload => workload === pod.workload || !hasAllLabels(workload.labels, matchLabels))
+  const selector = isWholeWorkload(pod) ? selectors.find(isSuitable) : undefined
+  return selector ? { labels: selector.matchLabels, absentKeys: [] } : choosePodLabels(pod, cluster, required)
+}
+
+/** Writes the ports of a new rule: by name if the neighbors use the name, and without TCP if they all omit it. */
+export function writePortsLikeNeighbors(denying: DenyingSide, context: EditContext): Json[] {
+  const neighbors =
+    listNeighbors(denying, context)
+      .map(listWrittenPorts)
+      .find(({ length }) => length > 0) ?? []
+  const tcpPorts = neighbors.filter(port => protocolOfPort(port) === 'TCP')
+  const omitsTcp =
+    tcpPorts.length > 0 &&
+    tcpPorts.every(({ protocol }) => protocol === undefined) &&
+    denying.ports.every(({ protocol }) => protocol === 'TCP')
+  return denying.ports.map(needed => {
+    const name = findPortName(needed, denying)
+    const port = name && neighbors.some(neighbor => neighbor.port === name) ? name : needed.port
+    return { ...(!omitsTcp && { protocol: needed.protocol }), port }
+  })
+}
+
+/** A rule for DNS needs both protocols, so it does not show the author's style. */
+const listWrittenPorts = (policies: readonly IndexedPolicy[]): PolicyPort[] =>
+  policies
+    .flatMap(({ policy }) => allPolicyRules(policy))
+    .flatMap(rule => (isRuleForDns(rule, 'UDP') ? [] : rule.ports))
+
+/** The name of the port in the destination's containers. */
+function findPortName({ protocol, port }: NeededPort, { side, subject, peer }: DenyingSide): string | undefined {
+  const destination = side === 'egress' ? peer : subject
+  if (destination.type === 'address' || !destination.workload || destination.hostNetwork) return undefined
+  return destination.ports.find(declared => declared.protocol === protocol && declared.port === port)?.name
+}

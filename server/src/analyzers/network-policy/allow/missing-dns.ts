@@ -1,0 +1,61 @@
+/** Whether an edit also has to allow DNS, so that the client can resolve the destination's name. */
+import { mayBeInGap } from '../../../cluster/gap.ts'
+import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
+import type { Remedy } from '../../remedy.ts'
+import { findDnsDenial, isRuleForDns, mayReachDns, needsNames } from '../dns.ts'
+import { DNS_POD } from '../dns-pod.ts'
+import { createContextOfEvaluator, isDecidedElsewhere } from '../pod-policies.ts'
+import { listConfiguredCalls, listServiceWorkloads } from '../rules/connection-blocked/configured-calls.ts'
+import { writeDnsLookupRules } from './cilium-writer.ts'
+import { DNS_PORTS, type NeededConnection } from './needed.ts'
+import { lacksLabels } from './selectors.ts'
+import { listSideEdits } from './side-edits.ts'
+import type { DenyingSide } from './sides.ts'
+import type { EditContext } from './writer.ts'
+
+/** The client's egress to the cluster DNS, if it is denied and the connection needs it. */
+export function findMissingDns(
+  needed: NeededConnection,
+  sides: readonly DenyingSide[],
+  context: EditContext,
+): DenyingSide | undefined {
+  const { from, ports } = needed
+  if (from.type === 'address' || lacksLabels(from) || ports.some(({ port }) => port === 53)) return undefined
+  const target = createContextOfEvaluator(context.evaluator, context.cluster)
+  if (mayReachDns(from, 'UDP', target) || isDecidedElsewhere(from, 'Egress', target)) return undefined
+  // An unread source may allow DNS, and no rule overrides a denial by administrators.
+  if (mayBeInGap(context.cluster, NETWORK_POLICY_KINDS, from.namespace) || findDnsDenial(from, target)) return undefined
+  const egress = sides.find(({ side }) => side === 'egress')
+  // The edit for a name in toFQDNs already has a dns rule.
+  if (egress && context.evaluator.index.isCilium && writeDnsLookupRules(egress, context).length > 0) return undefined
+  const isNeeded = needed.isByName || isCalledInSettings(needed, context) || (egress && causesWarning(egress, context))
+  if (!isNeeded) return undefined
+  const dns = { peer: DNS_POD, ports: DNS_PORTS, denials: [], isPeerNamespaceGiven: true, mayBeApart: false }
+  return { side: 'egress', subject: from, ...dns }
+}
+
+/** A corrected selector makes its policy apply to the client, including that policy's rule for DNS. */
+export const editsPolicyWithDns = ({ edits }: Remedy, { subject }: DenyingSide, { evaluator }: EditContext): boolean =>
+  evaluator.index
+    .inNamespace(subject.namespace)
+    .filter(({ object }) => edits.some(edit => 'object' in edit && edit.object === object))
+    .some(({ policy }) => policy.egress.some(rule => isRuleForDns(rule, 'UDP')))
+
+/** Whether a setting of the client has the name of a Service of the destination. */
+function isCalledInSettings({ from, to }: NeededConnection, { cluster }: EditContext): boolean {
+  if (from.type === 'address' || to.type === 'address') return false
+  return cluster
+    .memo(listConfiguredCalls)
+    .filter(({ client }) => client === from.workload)
+    .some(({ service }) => listServiceWorkloads(service, cluster).some(workload => workload === to.workload))
+}
+
+/** `check` reports blocked DNS at a policy that gets its first egress rule for pods. */
+function causesWarning(egress: DenyingSide, context: EditContext): boolean {
+  if (egress.peer.type === 'address') return false
+  const edit = listSideEdits(egress, context)[0]?.edit
+  const changedObject = edit && 'object' in edit ? edit.object : undefined
+  return !context.evaluator
+    .policies('egress', egress.subject)
+    .some(({ indexed }) => indexed.object === changedObject && indexed.policy.egress.some(needsNames))
+}
