@@ -36,6 +36,7 @@ const onPorts = (...ports: number[]) => ({
   toPorts: [{ ports: ports.map(port => ({ port: `${port}`, protocol: 'TCP' })) }],
 })
 const lookupRule = (lookup: object) => ({ ...TO_DNS, toPorts: [{ ports: DNS_PORTS, rules: { dns: [lookup] } }] })
+const DNS_RULE = { ...TO_DNS, toPorts: [{ ports: DNS_PORTS }] }
 const TO_NAME = { toFQDNs: [{ matchName: 'api.example.com' }], ...onPorts(443) }
 const webWithEgress = (...rules: object[]) => PODS + cilium('web', 'egress', ...rules.map(rule => JSON.stringify(rule)))
 const ciliumPolicy = (kind: string, place: string, body: object) =>
@@ -43,14 +44,17 @@ const ciliumPolicy = (kind: string, place: string, body: object) =>
 
 describe('A pod that a Cilium policy isolates', () => {
   it.each([
-    ['shop/db 8080', [{ toEndpoints: [{ matchLabels: { app: 'db' } }], ...onPorts(8080) }]],
-    ['ops/job 8080', [{ toEndpoints: [{ matchLabels: { [NAMESPACE]: 'ops', app: 'job' } }], ...onPorts(8080) }]],
+    ['shop/db 8080', [{ toEndpoints: [{ matchLabels: { app: 'db' } }], ...onPorts(8080) }, DNS_RULE]],
+    [
+      'ops/job 8080',
+      [{ toEndpoints: [{ matchLabels: { [NAMESPACE]: 'ops', app: 'job' } }], ...onPorts(8080) }, DNS_RULE],
+    ],
     ['ops/unseen 8080', [{ toEndpoints: [{ matchLabels: { [NAMESPACE]: 'ops' } }], ...onPorts(8080) }]],
     ['192.0.2.1 443', [{ toCIDR: ['192.0.2.1/32'], ...onPorts(443) }]],
     ['ops/agent 8080', [{ toEntities: ['host', 'remote-node'], ...onPorts(8080) }]],
     ['kube-apiserver 8443', [{ toEntities: ['kube-apiserver'], ...onPorts(8443) }]],
-    ['kube-system/kube-dns UDP 53', [{ ...TO_DNS, toPorts: [{ ports: DNS_PORTS }] }]],
-    ['kube-system/coredns UDP 53', [{ ...TO_DNS, toPorts: [{ ports: DNS_PORTS }] }]],
+    ['kube-system/kube-dns UDP 53', [DNS_RULE]],
+    ['kube-system/coredns UDP 53', [DNS_RULE]],
     ['api.example.com 443', [lookupRule({ matchPattern: '*' }), TO_NAME]],
   ])('gets a rule for %s in that policy', (destination, rules) => {
     const { title, policy, verdicts } = firstEdit(WEB_ISOLATED, `shop/web -> ${destination}`)
@@ -106,7 +110,10 @@ describe('A pod that a Cilium policy isolates', () => {
     ['CiliumClusterwideNetworkPolicy', 'deny'],
   ])('gets a new CiliumNetworkPolicy if the %s also selects other workloads', (kind, place) => {
     const { title, verdicts } = firstEdit(PODS + ciliumPolicy(kind, place, DENY_EGRESS), 'shop/web -> shop/db 8080')
-    assert.equal(title, 'Allow TCP 8080 from shop/web to shop/db in a new CiliumNetworkPolicy')
+    assert.equal(
+      title,
+      'Allow TCP 8080 from shop/web to shop/db in a new CiliumNetworkPolicy. Also allow DNS for shop/web',
+    )
     assert.deepEqual(verdicts, [true])
   })
 
@@ -123,7 +130,10 @@ describe('A pod that a Cilium policy isolates', () => {
     const shared = ciliumPolicy('CiliumNetworkPolicy', 'shop/deny', DENY_EGRESS)
     const text = PODS + shared + cilium('web', 'ingress', 'fromEntities: [world]')
     const { policy } = firstEdit(text, 'shop/web -> shop/db 8080')
-    assert.deepEqual(policy.spec.egress, [{ toEndpoints: [{ matchLabels: { app: 'db' } }], ...onPorts(8080) }])
+    assert.deepEqual(policy.spec.egress, [
+      { toEndpoints: [{ matchLabels: { app: 'db' } }], ...onPorts(8080) },
+      DNS_RULE,
+    ])
   })
 })
 

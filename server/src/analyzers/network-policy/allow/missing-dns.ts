@@ -52,7 +52,7 @@ function isCalledInSettings({ from, to }: NeededConnection, { cluster }: EditCon
 
 /** `check` reports blocked DNS at a policy that gets its first egress rule for pods. */
 function causesWarning(egress: DenyingSide, context: EditContext): boolean {
-  if (egress.peer.type === 'address') return false
+  if (egress.peer.type === 'address' || egress.peer.hostNetwork) return false
   const edit = listSideEdits(egress, context)[0]?.edit
   const changedObject = edit && 'object' in edit ? edit.object : undefined
   return !context.evaluator
