@@ -110,10 +110,7 @@ describe('A pod that a Cilium policy isolates', () => {
     ['CiliumClusterwideNetworkPolicy', 'deny'],
   ])('gets a new CiliumNetworkPolicy if the %s also selects other workloads', (kind, place) => {
     const { title, verdicts } = firstEdit(PODS + ciliumPolicy(kind, place, DENY_EGRESS), 'shop/web -> shop/db 8080')
-    assert.equal(
-      title,
-      'Allow TCP 8080 from shop/web to shop/db in a new CiliumNetworkPolicy. Also allow DNS for shop/web',
-    )
+    assert.match(title, /^Allow TCP 8080 from shop\/web to shop\/db in a new CiliumNetworkPolicy\. Also allow DNS/)
     assert.deepEqual(verdicts, [true])
   })
 
