@@ -44,6 +44,8 @@ export interface Remedy {
   danger?: string | undefined
   /** Whether the title already says this, so that it is not a side effect. */
   isStated?(change: PermissionChange): boolean
+  /** The same for a connection. */
+  isConnectionStated?(change: ConnectionChange): boolean
 }
 
 export interface Correction {

@@ -108,6 +108,9 @@ function closesAny(edit: VerifiedEdit): boolean {
 export const findUnstatedEffects = ({ alsoOpens, remedies }: VerifiedEdit): Diff => ({
   ...alsoOpens,
   permissions: alsoOpens.permissions.filter(entry => !remedies.some(({ isStated }) => isStated?.(entry))),
+  connections: alsoOpens.connections.filter(
+    entry => !remedies.some(({ isConnectionStated }) => isConnectionStated?.(entry)),
+  ),
 })
 
 /** What changes apart from the requests: in the clusters that they are about, and in all other deployments. */

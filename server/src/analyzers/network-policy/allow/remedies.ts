@@ -1,5 +1,6 @@
 /** Joins the edits for the sides that deny a connection, and words their titles. */
 
+import type { ConnectionChange } from '../../../api/diff.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { Remedy } from '../../remedy.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
@@ -81,6 +82,7 @@ export function listRemediesWithDns(
   return usualRemedies(needed, sidesWithDns, context).map(remedy => ({
     ...remedy,
     title: `${remedy.title}. Also allow DNS for ${dns.subject.title}`,
+    isConnectionStated: onlyOpensDns,
   }))
 }
 
@@ -91,8 +93,12 @@ export function withDnsEdit(remedy: Remedy, dns: DenyingSide, context: EditConte
     ...remedy,
     title: `${remedy.title}. Also allow DNS for ${dns.subject.title} in ${placesInWords(dnsEdits)}`,
     edits: [...remedy.edits, ...dnsEdits.map(({ edit }) => edit)],
+    isConnectionStated: onlyOpensDns,
   }
 }
+
+const onlyOpensDns = ({ side, before, after, workload }: ConnectionChange): boolean =>
+  side === 'egress' && !workload && before.length === 0 && after.every(({ first, last }) => first === 53 && last === 53)
 
 /** They are not ranked by what they open, so none of them may open more than its title says. */
 function usualRemedies(needed: NeededConnection, sides: readonly DenyingSide[], context: EditContext): Remedy[] {
