@@ -1,6 +1,9 @@
 import {
   GO_FILES_GLOB,
+  GO_VENDOR_INDEX_GLOB,
   isGoFile,
+  isGoVendorIndex,
+  isInGoVendorFolder,
   isManifestFileName,
   isSkippedFolder,
   MANIFESTS_GLOB,
@@ -56,14 +59,20 @@ export const createWorkspaceFiles = (access: FileAccess, patience = 3000): Files
 
 /** Go files have their own search, so that they take no room from the manifests. */
 async function search(access: FileAccess, patience: number): Promise<string[]> {
-  const searches = [
-    access.find(MANIFESTS_GLOB, SKIPPED_FOLDERS_GLOB, INPUT_LIMITS.workspaceFiles + 1),
-    access.find(GO_FILES_GLOB, '**/{node_modules,vendor}/**'),
-  ]
+  const searches = [searchManifests(access), access.find(GO_FILES_GLOB, '**/{node_modules,vendor}/**')]
   const [manifests = [], goFiles = []] = await Promise.all(
     searches.map(searching => Promise.race([searching.catch(() => []), nothingAfter(patience)])),
   )
   return manifests.length > 0 ? [...manifests, ...goFiles] : []
+}
+
+/** Lists the manifests, and then the modules.txt of each Go vendor folder. A glob cannot exclude a folder by its content. */
+async function searchManifests(access: FileAccess): Promise<string[]> {
+  const most = INPUT_LIMITS.workspaceFiles + 1
+  const indexUris = (await access.find(GO_VENDOR_INDEX_GLOB, SKIPPED_FOLDERS_GLOB)).filter(isGoVendorIndex)
+  // Vendored files must not count for the limit.
+  const uris = await access.find(MANIFESTS_GLOB, SKIPPED_FOLDERS_GLOB, indexUris.length > 0 ? undefined : most)
+  return [...uris.filter(uri => !isInGoVendorFolder(uri, indexUris)).slice(0, most), ...indexUris]
 }
 
 const nothingAfter = (milliseconds: number): Promise<string[]> =>
@@ -74,7 +83,13 @@ async function walk(access: FileAccess, folders: string[], isWanted: (uri: strin
   const uris: string[] = []
   const goUris: string[] = []
   for (const folder of folders) {
-    for (const { name, uri, isFolder } of await access.entries(folder).catch(() => [])) {
+    const entries = await access.entries(folder).catch(() => [])
+    const vendorIndex = entries.find(({ uri, isFolder }) => !isFolder && isGoVendorIndex(uri))
+    if (vendorIndex && !access.folders().includes(folder)) {
+      goUris.push(vendorIndex.uri)
+      continue
+    }
+    for (const { name, uri, isFolder } of entries) {
       if (!isFolder && isWanted(uri)) (isGoFile(uri) ? goUris : uris).push(uri)
       if (isFolder && !isSkippedFolder(name)) folders.push(uri)
     }

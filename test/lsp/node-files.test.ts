@@ -55,6 +55,11 @@ test('the server and the command line list the same files', async () => {
   assert.deepEqual(await listInServer(app), expected)
 })
 
+test("of Go's vendor folder, only modules.txt is listed", async () => {
+  const root = folderWith({ 'vendor/modules.txt': '', 'vendor/a/role.yaml': '', 'charts/vendor/role.yaml': '' })
+  assert.deepEqual(await listInServer(root), ['charts/vendor/role.yaml', 'vendor/modules.txt'])
+})
+
 test('a folder that a link also leads to is listed once, by the path that an editor watches', async () => {
   const root = folderWith({ 'real/deep/policy.yaml': '' })
   symlinkSync('real/deep', join(root, 'link'))

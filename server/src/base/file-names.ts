@@ -12,6 +12,19 @@ export const isSkippedFolder = (name: string): boolean => SKIPPED_FOLDERS.includ
 /** The same folders as `isSkippedFolder`, for an editor's search. */
 export const SKIPPED_FOLDERS_GLOB = `**/{${SKIPPED_FOLDERS.join(',')}}/**`
 
+export const GO_VENDOR_FOLDER = 'vendor'
+
+/** "go mod vendor" writes this file next to its copies of dependencies. A vendor folder without it is read like any other. */
+export const GO_VENDOR_INDEX = 'modules.txt'
+
+export const GO_VENDOR_INDEX_GLOB = `**/${GO_VENDOR_FOLDER}/${GO_VENDOR_INDEX}`
+
+export const isGoVendorIndex = (uri: string): boolean => uri.endsWith(`/${GO_VENDOR_FOLDER}/${GO_VENDOR_INDEX}`)
+
+/** Whether a file is in the folder of one of these modules.txt files. */
+export const isInGoVendorFolder = (uri: string, indexUris: readonly string[]): boolean =>
+  indexUris.some(indexUri => uri.startsWith(indexUri.slice(0, -GO_VENDOR_INDEX.length)))
+
 const TEMPLATE_EXTENSIONS = ['j2', 'tmpl', 'gotmpl', 'template']
 
 const MANIFEST = new RegExp(

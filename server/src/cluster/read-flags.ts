@@ -14,6 +14,8 @@ export interface Flag {
 
 const API_SERVER_FLAG = /kube-?config|^--?master$/i
 
+const ELECTION_FLAG = /^--?(?:leader-elect|leader-election|enable-leader-election)$/
+
 const TRUE_VALUES = ['1', 't', 'T', 'true', 'TRUE', 'True']
 const FALSE_VALUES = ['0', 'f', 'F', 'false', 'FALSE', 'False']
 
@@ -39,6 +41,12 @@ const splitWords = (text: string): string[] => text.replace(/,\s+/g, ',').split(
 export function parseGoBool(text: string | undefined = ''): boolean | undefined {
   if (TRUE_VALUES.includes(text)) return true
   return FALSE_VALUES.includes(text) ? false : undefined
+}
+
+/** Finds the flag that enables leader election. Of repeated flags, the last one counts. */
+export function findElectionFlag(container: StructReader): Flag | undefined {
+  const flag = readFlags(container).findLast(({ name }) => ELECTION_FLAG.test(name))
+  return flag && parseGoBool(flag.value ?? 'true') ? flag : undefined
 }
 
 /** Replaces "$(NAME)" with the value of that variable; undefined if the container does not show it. */

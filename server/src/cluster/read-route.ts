@@ -4,6 +4,7 @@ import { createReader, type StructReader } from '../objects/struct-reader.ts'
 import type { Backend, Route } from './workload.ts'
 
 const GATEWAY_GROUP = 'gateway.networking.k8s.io'
+const OPENSHIFT_ROUTE_VERSION = 'route.openshift.io/v1'
 const GATEWAY_ROUTES = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute']
 
 /** How each version of Ingress specifies its backends. */
@@ -21,19 +22,21 @@ interface IngressReader {
 /** A backend in the namespace of the route. */
 type NamedBackend = Pick<Backend, 'service' | 'port' | 'path'>
 
-/** undefined if it is neither an Ingress nor a Gateway API route. */
+/** undefined if it is not an Ingress, a Gateway API route or an OpenShift Route. */
 export function readRoute(object: KubernetesObject): Route | undefined {
   const { kind = '', apiVersion = '' } = object
   const ingress =
     kind === 'Ingress' && Object.hasOwn(INGRESS_VERSIONS, apiVersion) ? INGRESS_VERSIONS[apiVersion] : undefined
   const isGatewayRoute = GATEWAY_ROUTES.includes(kind) && apiVersion.startsWith(`${GATEWAY_GROUP}/`)
-  if (!ingress && !isGatewayRoute) return undefined
+  const isOpenShiftRoute = kind === 'Route' && apiVersion === OPENSHIFT_ROUTE_VERSION
+  if (!ingress && !isGatewayRoute && !isOpenShiftRoute) return undefined
   const reader = createReader(object.root, object.path)
   const { name, namespace: written, incomplete } = readObjectMeta(reader)
   const namespace = written || 'default'
   const spec = reader.struct('spec')
   const route = { object, kind, name, namespace, incomplete, caller: 'controller' as const }
   if (!spec) return { ...route, gateways: [], backends: [] }
+  if (isOpenShiftRoute) return { ...route, gateways: undefined, backends: openShiftBackends(spec, namespace) }
   return ingress
     ? { ...route, gateways: undefined, backends: ingressBackends(spec, ingress, namespace) }
     : { ...route, gateways: gatewaysOf(spec, namespace), backends: gatewayBackends(spec, namespace) }
@@ -57,6 +60,16 @@ function backendOfIngress(backend: StructReader): NamedBackend | undefined {
 
 function backendOfBeta(backend: StructReader): NamedBackend {
   return { service: backend.text('serviceName'), port: backend.integerOrText('servicePort'), path: backend.path }
+}
+
+/** In targetPort, a number is a port of the pods, but a name is a port of the Service. Weight 0 gets no requests. */
+function openShiftBackends(spec: StructReader, namespace: string): Backend[] {
+  const targetPort = spec.struct('port')?.integerOrText('targetPort')
+  const ports = typeof targetPort === 'number' ? { port: undefined, targetPort } : { port: targetPort }
+  return [spec.struct('to'), ...readStructs(spec, 'alternateBackends')].flatMap(reference => {
+    if (!reference || (reference.text('kind') || 'Service') !== 'Service' || reference.int32('weight') === 0) return []
+    return [{ ...ports, namespace, service: reference.text('name'), path: reference.path }]
+  })
 }
 
 function gatewayBackends(spec: StructReader, namespace: string): Backend[] {

@@ -76,7 +76,7 @@ export interface ServicePort {
 /** Who opens the connections of a route. */
 export type Caller = 'controller' | 'outside' | 'apiServer' | 'prometheus'
 
-/** An object that needs connections to pods: an Ingress, a Gateway API route, a webhook, a monitor or an exposed Service. */
+/** An object that needs connections to pods: an Ingress, a Gateway API or OpenShift route, a webhook, a monitor or an exposed Service. */
 export interface Route {
   caller: Caller
   object: KubernetesObject
@@ -100,4 +100,6 @@ export interface Backend {
   pods?: LabelSelector
   /** The port of the Service, by number or name; undefined if unset. */
   port: number | string | undefined
+  /** The port of the pods, instead of `port`. Only an OpenShift Route has it. */
+  targetPort?: number
 }

@@ -132,6 +132,11 @@ const rows: Record<string, Row> = {
     },
     notCompared: ['deploy/a/templates/node_modules/x.txt', 'deploy/node_modules/b/node_modules/eve.yaml'],
   },
+  "Go's vendor folder": {
+    before: { 'deploy/vendor/modules.txt': '' },
+    after: { 'deploy/vendor/b/eve.yaml': EVE },
+    notCompared: ['deploy/vendor/b/eve.yaml'],
+  },
   'node_modules that Git ignores': {
     before: { '.gitignore': 'node_modules' },
     after: { 'deploy/node_modules/eve.yaml': EVE },

@@ -46,6 +46,15 @@ test('otherwise, folders are read, except .git and node_modules', async () =>
     'a:/web.yaml',
   ]))
 
+test("of Go's vendor folder, only modules.txt is listed, with and without a search", async () => {
+  const listed = ['vendor/modules.txt', 'charts/vendor/role.yaml']
+  const paths = [...listed, 'vendor/example.com/role.yaml']
+  const files = Object.fromEntries(paths.map(path => [path, '']))
+  const toUri = (path: string) => `a:/${path}`
+  for (const found of [paths.map(toUri), []])
+    assert.deepEqual((await createWorkspaceFiles(access(files, found)).list()).toSorted(), listed.map(toUri).toSorted())
+})
+
 const searches: [what: string, find: FileAccess['find']][] = [
   ['never answers', () => new Promise(() => {})],
   ['fails', () => Promise.reject(new Error('no provider'))],

@@ -53,13 +53,26 @@ describe('a pod with a role that cannot reach kube-apiserver', () => {
       'a token that only the pod asks for',
       { account: object('v1', 'ServiceAccount', NO_TOKEN), pod: client('automountServiceAccountToken: true') },
     ],
-  ])('is one warning, which its fix removes, with %s', (_, changes) => {
+  ])('is one information, which its fix removes, with %s', (_, changes) => {
     const text = Object.values({ ...CUT_OFF, ...changes }).join('\n---\n')
     const [problem, ...further] = problemsWith(changes)
-    assert.equal(problem?.severity, 'warning')
+    assert.equal(problem?.severity, 'information')
     assert.deepEqual(further, [])
     const fixed = withEdits(text, problem.fixes?.[0]?.edits ?? [])
     assertAnswers(fixed, { 'shop/web -> kube-apiserver 443': true })
+  })
+
+  it.each([
+    ['--leader-elect', 'warning'],
+    ['--leader-elect=false', 'information'],
+    ['--leader-elect, --kubeconfig=/other', 'information'],
+  ])('with the arguments %s has severity %s', (args, severity) => {
+    const spec = `spec: {serviceAccountName: web, containers: [{name: main, args: [${args}]}]}`
+    const problems = problemsWith({ pod: object('v1', 'Pod', spec), policy: DENY_ALL })
+    assert.deepEqual(
+      problems.map(problem => problem.severity),
+      [severity],
+    )
   })
 
   it.each<[string, Partial<typeof CUT_OFF>]>([

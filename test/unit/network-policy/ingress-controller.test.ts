@@ -26,6 +26,7 @@ const object = (apiVersion: string, kind: string, spec: string, namespace = 'sho
   `\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: { name: route, namespace: ${namespace} }\nspec: ${spec}\n`
 
 const ingress = (spec: string, apiVersion = 'networking.k8s.io/v1') => object(apiVersion, 'Ingress', spec)
+const openShiftRoute = (spec: string) => object('route.openshift.io/v1', 'Route', `{ ${spec} }`)
 const TO_WEB = '{ defaultBackend: { service: { name: web, port: { number: 80 } } } }'
 const OWN = '[{ from: [{ podSelector: {} }] }]'
 const OTHER_PORT = '[{ ports: [{ port: 9090 }] }]'
@@ -37,6 +38,10 @@ const told = (...texts: string[]): string[] =>
 
 /** Routes of each form to Service "web". */
 const ROUTES: Record<string, string> = {
+  'an OpenShift Route without a port': openShiftRoute('to: { kind: Service, name: web }'),
+  'an OpenShift Route by the port of the pods': openShiftRoute('to: { name: web }, port: { targetPort: 8080 }'),
+  'an OpenShift Route by the name of the port': openShiftRoute('to: { name: web }, port: { targetPort: web }'),
+  'an OpenShift Route by an alternate backend': openShiftRoute('to: { name: old }, alternateBackends: [{ name: web }]'),
   'an Ingress by its default backend': ingress(TO_WEB),
   'an Ingress by the name of the port': ingress(
     '{ rules: [{ http: { paths: [{ backend: { service: { name: web, port: { name: web } } } }] } }] }',

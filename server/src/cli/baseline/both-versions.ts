@@ -3,7 +3,7 @@
 import { join, relative } from 'node:path'
 import { isJsonnetFile, isManifestFileName } from '../../base/file-names.ts'
 import { withForwardSlashes } from '../../node/files/configuration.ts'
-import type { FileTree } from '../../node/files/tree.ts'
+import type { FileTree, SkipReason } from '../../node/files/tree.ts'
 import { type FoundFile, isFileAt, joinChildPath, listFilesBelow } from '../../node/files/walk.ts'
 import { VERSIONS, type Versions } from '../../objects/changes.ts'
 import { CHART_FILE, chartFoldersAround } from '../../workspace/charts/chart-paths.ts'
@@ -15,7 +15,7 @@ export interface ReadVersions extends Versions<FilesToCheck> {
   baseline: Baseline
   findReferences: FindReferences
   /** Those that the search for files has not entered, in either version. */
-  skippedFolders: ReadonlySet<string>
+  skippedFolders: ReadonlyMap<string, SkipReason>
 }
 
 export const relativeUriOfPath = (path: string, cwd: string): string => withForwardSlashes(relative(cwd, path))

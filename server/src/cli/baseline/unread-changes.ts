@@ -2,7 +2,7 @@
 
 import { basename, join, relative, resolve } from 'node:path'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { isJsonnetFile, mayBeDataFile, PACKAGES_FOLDER } from '../../base/file-names.ts'
+import { isJsonnetFile, mayBeDataFile } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
@@ -10,6 +10,7 @@ import type { UnreadChange } from '../../features/diff/account.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { describeSystemError } from '../../node/files/read-file.ts'
+import { isFileAt } from '../../node/files/walk.ts'
 import { mapVersions, VERSIONS, type Version } from '../../objects/changes.ts'
 import { fileOfText, isSameFile, type SourceFile } from '../../workspace/source-file.ts'
 import { mayBeManifest } from '../../workspace/supported-objects.ts'
@@ -46,12 +47,15 @@ export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
     ...unreadFiles(versions),
     ...targets.flatMap(referencedFiles),
     ...findReferencesToFiles(otherPaths, versions).flatMap(referencedFiles),
-    // The other searches can skip further folders.
-    ...filesInSkippedFolders(versions),
   ]
+  // The other searches can skip further folders, so this one comes last.
+  const skipped = filesInSkippedFolders(versions)
   const changed = [
     ...unseenChanges(targets, versions),
-    ...candidates.filter(candidate => !isInSnapshots(candidate.path) && hasChanged(candidate, versions)),
+    ...[...candidates, ...skipped].filter(
+      candidate => !isInSnapshots(candidate.path) && hasChanged(candidate, versions),
+    ),
+    ...keepReadInOneVersion(skipped, versions).filter(candidate => hasChanged(candidate, versions)),
     ...changedSubmodules(targets, versions),
   ]
   return distinctBy(changed, ({ path }) => path).map(({ path, reason }) => ({
@@ -75,15 +79,28 @@ const notRead = (problem: unknown): string => `was not read (${describeSystemErr
 
 function filesInSkippedFolders(versions: ReadVersions): Candidate[] {
   const candidates: Candidate[][] = []
-  // The set grows meanwhile, by the folders that are skipped in these.
-  for (const folder of versions.skippedFolders) {
-    const isOfPackages = basename(folder) === PACKAGES_FOLDER
+  // The map grows meanwhile, by the folders that are skipped in these.
+  for (const [folder, skipReason] of versions.skippedFolders) {
+    const isOfPackages = skipReason === 'dependencies'
     // The files of a folder with two paths were read under the other one. But only the path makes a file a template.
     if (!isOfPackages && !isRenderedByHelm(join(folder, 'file'), versions)) continue
-    const reason = isOfPackages ? 'is in node_modules' : 'is in a folder that a link also leads to'
+    const reason = isOfPackages ? `is in ${basename(folder)}` : 'is in a folder that a link also leads to'
     candidates.push(listFilesInBothVersions(folder, versions).map(file => ({ ...file, reason })))
   }
   return candidates.flat()
+}
+
+/** Keeps the files that both versions have, but only one has read. A new modules.txt hides the files next to it. */
+function keepReadInOneVersion(candidates: readonly Candidate[], versions: ReadVersions): Candidate[] {
+  if (candidates.length === 0) return []
+  const readPaths = mapVersions(
+    version => new Set(versions[version].groups.flatMap(({ files }) => files.map(({ path }) => path))),
+  )
+  return candidates.filter(
+    ({ path }) =>
+      readPaths.before.has(path) !== readPaths.after.has(path) &&
+      VERSIONS.every(version => isFileAt(versions[version].reader.tree, path)),
+  )
 }
 
 /** Finds the changed files that can matter, and that the checkout does not have as they are committed. */

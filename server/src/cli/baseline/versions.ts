@@ -9,6 +9,7 @@ import type { UnreadChange } from '../../features/diff/account.ts'
 import { diffSnapshots } from '../../features/diff/diff.ts'
 import { joinDiffs } from '../../features/diff/merge.ts'
 import { isPathWithin } from '../../node/files/boundary.ts'
+import type { SkipReason } from '../../node/files/tree.ts'
 import { cacheTreeReads } from '../../node/files/tree.ts'
 import type { Versions } from '../../objects/changes.ts'
 import { withAllFiles } from '../../workspace/snapshot.ts'
@@ -91,9 +92,12 @@ export function openTreeBaseline({ baseline: option, words, values }: Comparison
 export async function readBothVersions(comparison: Comparison, baseline: Baseline, terminal: Terminal) {
   const configuration = openBaselineConfiguration(baseline, terminal)
   const findReferences = createReferenceFinder()
-  const skippedFolders = new Set<string>()
+  const skippedFolders = new Map<string, SkipReason>()
   const readVersion = (version: Terminal, onMissing: OnMissing) => {
-    const tree = { ...version.tree, onSkipped: (folder: string) => void skippedFolders.add(folder) }
+    const tree = {
+      ...version.tree,
+      onSkipped: (folder: string, reason: SkipReason) => void skippedFolders.set(folder, reason),
+    }
     return read(comparison, { ...version, tree }, onMissing)
   }
   const missing = new Map<string, CommandError>()

@@ -34,7 +34,10 @@ const bySeverity = (problems: readonly Problem[]): string[] =>
     return number === 0 ? [] : [severity === 'information' ? `${number} informational` : count(number, severity)]
   })
 
-/** Only the blocks, separated by empty lines; `texts` by URI. A repeated message has no excerpt and no fix. */
+/**
+ * Only the blocks, separated by empty lines; `texts` by URI. A repeated message has no excerpt and no fix. Repeated
+ * information is only counted, in its first block.
+ */
 export function formatProblemBlocks(
   problems: readonly Problem[],
   texts: ReadonlyMap<string, string>,
@@ -42,15 +45,15 @@ export function formatProblemBlocks(
   nameObject?: NameObject,
 ): string {
   const linesOf = memoize((uri: string) => splitLines(texts.get(uri) ?? ''))
-  const firsts = new Set(
-    Array.from(groupBy(problems, ({ rule, message }) => `${rule} ${message}`).values(), ([first]) => first),
-  )
+  const groups = groupBy(problems, ({ severity, rule, message }) => `${severity} ${rule} ${message}`)
+  const repeatsByFirst = new Map(Array.from(groups.values(), group => [group[0], group.length - 1]))
   return problems
-    .map(problem =>
-      firsts.has(problem)
-        ? block(problem, linesOf(problem.uri), paint, nameObject)
-        : repeat(problem, paint, nameObject),
-    )
+    .flatMap(problem => {
+      const repeats = repeatsByFirst.get(problem)
+      const isPrintedOnce = problem.severity === 'information'
+      if (repeats === undefined) return isPrintedOnce ? [] : repeat(problem, paint, nameObject)
+      return block(problem, linesOf(problem.uri), isPrintedOnce ? repeats : 0, paint, nameObject)
+    })
     .join('\n')
 }
 
@@ -66,20 +69,29 @@ function headline({ severity, message, rule, range, uri }: Problem, paint: Paint
   return `${place} ${paint.severity(severity, severity)}: ${toPrintableLine(message)} ${paint.dim(`[${rule}]`)}`
 }
 
-function block(problem: Problem, lines: readonly string[], paint: Paint, nameObject?: NameObject): string {
+function block(
+  problem: Problem,
+  lines: readonly string[],
+  omittedPlaces: number,
+  paint: Paint,
+  nameObject?: NameObject,
+): string {
   const { severity, range, fixes } = problem
   const fix = fixes.find(({ preferred }) => preferred) ?? fixes[0]
   const number = nameObject?.(problem.uri) ? '' : String(range.start.line + 1)
   const margin = ' '.repeat(number.length)
   const { line, carets } = extractExcerpt(lines, range)
   const bar = paint.dim('|')
+  const footnotes = [
+    ...notes(problem, nameObject),
+    ...(fix ? [`fix: ${toPrintableLine(fix.title)}`] : []),
+    ...(omittedPlaces > 0 ? [`also in ${count(omittedPlaces, 'other place')} (--format json lists all)`] : []),
+  ]
   return [
     headline(problem, paint, nameObject),
     `  ${paint.dim(number)} ${bar} ${line}`,
     `  ${margin} ${bar} ${paint.severity(severity, carets)}`,
-    ...[...notes(problem, nameObject), ...(fix ? [`fix: ${toPrintableLine(fix.title)}`] : [])].map(
-      note => `  ${margin} ${paint.dim('=')} ${note}`,
-    ),
+    ...footnotes.map(note => `  ${margin} ${paint.dim('=')} ${note}`),
     '',
   ].join('\n')
 }

@@ -1,5 +1,5 @@
 import { type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
-import { isGoFile, isManifestFileName, mayBeDataFile, mayMatterInGo } from '../../base/file-names.ts'
+import { isGoFile, isGoVendorIndex, isManifestFileName, mayBeDataFile, mayMatterInGo } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import { formatCount } from '../../base/wording.ts'
@@ -17,7 +17,7 @@ export type Content = string | Uint8Array | undefined
 export interface FileSource {
   /**
    * The URIs of the manifests in the folders, and then of Go files and the other files in the folders of charts. It can stop
-   * as soon as there are more manifests than `INPUT_LIMITS.workspaceFiles`.
+   * as soon as there are more manifests than `INPUT_LIMITS.workspaceFiles`. Of a Go vendor folder, it only lists modules.txt.
    */
   list(folders: readonly string[]): Promise<readonly string[]>
   /** Rejects if a file cannot be read, or is too large. */
@@ -43,6 +43,8 @@ export interface ListedFiles {
   uris: readonly string[]
   /** Go files are not among `uris`. They do not count for the limit, because only the few with markers are kept. */
   goUris: ReadonlySet<string>
+  /** The modules.txt of each Go vendor folder. Changes to the files in these folders are skipped. */
+  vendorIndexUris: readonly string[]
   /** The folders have more files than the limit. */
   isCut?: boolean
   charts: ChartFolders
@@ -76,14 +78,15 @@ export function createLimitedFileLister(
     const listedCharts = findChartFolders(listedUris)
     // Go files are only read for their kubebuilder RBAC markers, so they do not count as manifests.
     const goUris = new Set(listedUris.filter(uri => isOnlyForMarkers(uri, listedCharts)))
-    const countedUris = listedUris.filter(uri => !goUris.has(uri))
+    const vendorIndexUris = listedUris.filter(isGoVendorIndex)
+    const countedUris = listedUris.filter(uri => !goUris.has(uri) && !isGoVendorIndex(uri))
     const isCut = countedUris.length > INPUT_LIMITS.workspaceFiles
     if (isCut) notices.warnOnce(TOO_MANY)
     const uris = countedUris.slice(0, INPUT_LIMITS.workspaceFiles)
     const charts = findChartFolders(uris)
     const read = createLimitedReader(source, charts, notices)
     const configurationFor = areFilesFromClient ? await readConfigurations(folders, uris, source.read) : undefined
-    return { uris, goUris, isCut, charts, read, configurationFor }
+    return { uris, goUris, vendorIndexUris, isCut, charts, read, configurationFor }
   }
 }
 

@@ -4,6 +4,7 @@ import {
   findOtherToolByFileName,
   isGoFile,
   isGoSource,
+  isInGoVendorFolder,
   isManifestFileName,
   isSkippedFolder,
   mayMatterInGo,
@@ -64,6 +65,7 @@ export interface FileVersion {
 const NOT_LISTED: ListedFiles = {
   uris: [],
   goUris: new Set(),
+  vendorIndexUris: [],
   charts: findChartFolders([]),
   read: async () => undefined,
 }
@@ -230,10 +232,16 @@ export function createFileStore(
     return isChanged
   }
 
+  /** Whether a file is in a Go vendor folder below an open folder. The user can also open a vendored module itself. */
+  function isVendoredBelow(prefix: string, uri: string): boolean {
+    const indexUris = files.vendorIndexUris.filter(indexUri => indexUri.startsWith(prefix))
+    return isInGoVendorFolder(uri, indexUris)
+  }
+
   /** Returns the path of a file below each open folder whose search would find it. */
   const pathsInFolders = (uri: string): string[] =>
     folderPrefixes
-      .filter(prefix => uri.startsWith(prefix))
+      .filter(prefix => uri.startsWith(prefix) && !isVendoredBelow(prefix, uri))
       .map(prefix => uri.slice(prefix.length))
       .filter(isReachedBySearch)
   const isInFolders = (uri: string): boolean => pathsInFolders(uri).length > 0

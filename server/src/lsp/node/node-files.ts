@@ -1,12 +1,18 @@
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { isGoFile, isManifestFileName, sampleFilesOfOtherTools } from '../../base/file-names.ts'
+import {
+  GO_VENDOR_FOLDER,
+  GO_VENDOR_INDEX,
+  isGoFile,
+  isManifestFileName,
+  sampleFilesOfOtherTools,
+} from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { type CheckPath, createPathCheck, isPathWithin } from '../../node/files/boundary.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { readRegularFile } from '../../node/files/read-file.ts'
-import { DISK } from '../../node/files/tree.ts'
+import { DISK, type FileTree } from '../../node/files/tree.ts'
 import { createFolderLister, type FoundFolder } from '../../node/files/walk.ts'
 import { encodeUriSegment, findChartFolders, isArchive, maxBytesForFile } from '../files/file-kinds.ts'
 import type { FileSource } from '../files/file-source.ts'
@@ -15,10 +21,10 @@ import { createPause } from '../turn.ts'
 /** The files of this machine. Folders with other URI schemes are ignored. */
 export const nodeFiles: FileSource = {
   async list(folderUris) {
-    const { manifests, otherFiles } = await searchFolders(folderUris)
+    const { manifests, otherFiles, vendorIndexes } = await searchFolders(folderUris)
     const charts = findChartFolders(manifests)
     const chartAndGoFiles = otherFiles.filter(uri => isGoFile(uri) || charts.chartFileOf(uri) !== undefined)
-    return [...new Set([...manifests, ...chartAndGoFiles, ...sampleFilesOfOtherTools(otherFiles)])]
+    return [...new Set([...manifests, ...chartAndGoFiles, ...sampleFilesOfOtherTools(otherFiles), ...vendorIndexes])]
   },
   async read(uri) {
     const path = pathOfFileUri(uri)
@@ -27,6 +33,13 @@ export const nodeFiles: FileSource = {
     const bytes = readRegularFile(path, maxBytesForFile(uri))
     return isArchive(uri) ? bytes : decodeText(bytes).text
   },
+}
+
+interface FoundUris {
+  manifests: string[]
+  otherFiles: string[]
+  /** The modules.txt of each Go vendor folder that was skipped. */
+  vendorIndexes: string[]
 }
 
 interface FolderWithUri extends FoundFolder {
@@ -38,15 +51,18 @@ interface FolderWithUri extends FoundFolder {
  * Finds the same files as the command line, but in another order. Folders near the top come first, because the search
  * stops at a limit. Links come last, so a folder that has two paths is listed by the real one, which editors watch.
  */
-async function searchFolders(folderUris: readonly string[]): Promise<{ manifests: string[]; otherFiles: string[] }> {
+async function searchFolders(folderUris: readonly string[]): Promise<FoundUris> {
   const folders = folderUris.flatMap((uri): FolderWithUri[] => {
     const path = pathOfFileUri(uri)
     return path === undefined ? [] : [{ path, uri: uri.replace(/\/$/, ''), isFolder: true }]
   })
-  const listFolder = createFolderLister(DISK, createWorkspacePathCheck(folders.map(({ path }) => path)))
+  const skippedPaths: string[] = []
+  const tree: FileTree = { ...DISK, onSkipped: (path, reason) => reason === 'dependencies' && skippedPaths.push(path) }
+  const listFolder = createFolderLister(tree, createWorkspacePathCheck(folders.map(({ path }) => path)))
   const linkedFolders: FolderWithUri[] = []
   const manifests: string[] = []
   const otherFiles: string[] = []
+  const vendorIndexes: string[] = []
   const pause = createPause()
   // `folders` is a queue, which grows during the loop.
   for (const folder of folders) {
@@ -61,12 +77,14 @@ async function searchFolders(folderUris: readonly string[]): Promise<{ manifests
       } else if (isManifestFileName(uri)) manifests.push(uri)
       else otherFiles.push(uri)
     }
+    if (skippedPaths.splice(0).some(path => basename(path) === GO_VENDOR_FOLDER))
+      vendorIndexes.push(`${folder.uri}/${GO_VENDOR_FOLDER}/${GO_VENDOR_INDEX}`)
     if (manifests.length > INPUT_LIMITS.workspaceFiles) break
     const isQueueEmpty = folder === folders.at(-1)
     if (isQueueEmpty) folders.push(...linkedFolders.splice(0, 1))
     await pause()
   }
-  return { manifests, otherFiles }
+  return { manifests, otherFiles, vendorIndexes }
 }
 
 /**

@@ -7,6 +7,9 @@ export type FileType = 'file' | 'folder' | 'other'
 
 export type FolderEntry = Pick<Dirent, 'name' | 'isFile' | 'isDirectory'>
 
+/** dependencies: node_modules, or Go's vendor folder. duplicate: the search has entered the folder by another path. */
+export type SkipReason = 'dependencies' | 'duplicate'
+
 /** The disk, or an earlier version of it. Paths are absolute, and links are followed. */
 export interface FileTree {
   typeAt(path: string): FileType | undefined
@@ -15,8 +18,8 @@ export interface FileTree {
   read(path: string, limit: number): Buffer
   /** Whether its content is that of another tree, and so needs no memory of its own. */
   isShared?(path: string): boolean
-  /** Gets each folder that a search for files does not enter: node_modules, and one that it has entered by another path. */
-  onSkipped?(folder: string): void
+  /** Gets each folder that a search for files does not enter, except .git. */
+  onSkipped?(folder: string, reason: SkipReason): void
 }
 
 export const DISK: FileTree = {

@@ -1,5 +1,5 @@
 import { sep } from 'node:path'
-import { isSkippedFolder, PACKAGES_FOLDER } from '../../base/file-names.ts'
+import { GO_VENDOR_FOLDER, GO_VENDOR_INDEX, isSkippedFolder, PACKAGES_FOLDER } from '../../base/file-names.ts'
 import type { CheckPath } from './boundary.ts'
 import type { FileTree, FileType, FolderEntry } from './tree.ts'
 
@@ -20,9 +20,9 @@ export interface FoundFolder {
 }
 
 /**
- * Returns a function that lists one folder, sorted by name. It leaves out .git and node_modules, follows the links that
- * `checkPath` accepts, and lists nothing for a folder that it has already entered by another path. The command line and
- * the language server both search with it, so they find the same files.
+ * Returns a function that lists one folder, sorted by name. It leaves out .git and folders of dependencies, follows the
+ * links that `checkPath` accepts, and lists nothing for a folder that it has already entered by another path. The command
+ * line and the language server both search with it, so they find the same files.
  */
 export function createFolderLister(
   tree: FileTree,
@@ -35,10 +35,11 @@ export function createFolderLister(
     if (typeof type === 'object') return { path, isFile: false, problem: type.problem }
     if (type !== 'file' && type !== 'folder') return undefined
     const isFile = type === 'file'
-    if (!isFile && isSkippedFolder(entry.name)) {
-      if (entry.name === PACKAGES_FOLDER) tree.onSkipped?.(path)
+    if (!isFile && hasDependencies(tree, entry.name, path)) {
+      tree.onSkipped?.(path, 'dependencies')
       return undefined
     }
+    if (!isFile && isSkippedFolder(entry.name)) return undefined
     const mayBeLink = !entry.isFile() && !entry.isDirectory()
     const problem = mayBeLink ? checkPath(path) : undefined
     if (problem) return { path, isFile, problem }
@@ -50,7 +51,7 @@ export function createFolderLister(
     try {
       const realPath = folder.realPath ?? tree.realPath(folder.path)
       if (enteredRealPaths.has(realPath)) {
-        tree.onSkipped?.(folder.path)
+        tree.onSkipped?.(folder.path, 'duplicate')
         return []
       }
       enteredRealPaths.add(realPath)
@@ -61,6 +62,10 @@ export function createFolderLister(
     }
   }
 }
+
+/** Whether a folder is node_modules, or Go's vendor folder. */
+const hasDependencies = (tree: FileTree, name: string, path: string): boolean =>
+  name === PACKAGES_FOLDER || (name === GO_VENDOR_FOLDER && isFileAt(tree, joinChildPath(path, GO_VENDOR_INDEX)))
 
 /** Lists all files in a folder and its subfolders, in the order of their paths. */
 export function listFilesBelow(tree: FileTree, top: string, checkPath: CheckPath): FoundFile[] {

@@ -3,7 +3,7 @@
 import { readPodSettings } from '../../../cluster/read-settings.ts'
 import type { Service, ServicePort, Workload } from '../../../cluster/workload.ts'
 import { editDistance } from '../../../kubernetes/nearest.ts'
-import { listSourceScalars } from '../../../objects/object.ts'
+import { isSameObject, listSourceScalars } from '../../../objects/object.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { protocolOfPort } from '../defaults.ts'
 import { verdictAtPort } from '../evaluate/decision.ts'
@@ -132,7 +132,10 @@ function findWrongNumber(
   const candidates = exposedPorts.filter(({ servicePort }) => servicePort.protocol === protocolOfPort(port))
   const isOneEditAway = ({ number }: ExposedPort) => editDistance(`${port.port}`, `${number}`, 1) !== undefined
   if (candidates.length === 0 || !namesKnownPods(destinations, target)) return undefined
-  const slip = candidates.find(exposed => isOneEditAway(exposed) && isClosedToPeers(exposed, rule, target))
+  const slip = candidates.find(
+    exposed =>
+      isOneEditAway(exposed) && !isOpenedByOtherPolicy(exposed, rule, target) && isClosedToPeers(exposed, rule, target),
+  )
   const meant = slip ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, target))
   if (!meant || pods.some(pod => mentionsNumber(pod, `${port.port}`, target))) return undefined
   return { type: slip ? 'slip' : 'closed', port, meant, isCertain: true }
@@ -144,6 +147,22 @@ function namesKnownPods({ rule, pods }: Destinations, target: PolicyInCluster): 
   const isKnown = (peer: Peer) => podsMatchingPeer(peer, target).length > 0
   if (rule.direction === 'Egress' && !rule.peers.every(isKnown)) return false
   return pods.every(pod => !target.lookup.hasIncomplete(pod.namespace) && !isDecidedElsewhere(pod, 'Ingress', target))
+}
+
+/** Whether another policy lists the port for its own clients. The number in this ingress rule is then for something else. */
+function isOpenedByOtherPolicy(
+  exposed: ExposedPort,
+  { direction }: NetworkPolicyRule,
+  target: PolicyInCluster,
+): boolean {
+  if (direction === 'Egress') return false
+  const pod = runningPodOfWorkload(exposed.pod, target)
+  const otherPolicies = target.evaluator
+    .policies('ingress', pod)
+    .filter(({ indexed }) => !isSameObject(indexed.object, target.object))
+  return listAcceptingRules(otherPolicies, 'Ingress').some(
+    rule => rule.ports.length > 0 && opensPort(rule, exposed.servicePort.protocol, exposed.number, pod),
+  )
 }
 
 /** Whether the policies at the rule's end deny the port for a connection that the rule is for. */

@@ -1,8 +1,9 @@
-import { hasUnknownChanges } from '../../../objects/object.ts'
+import { hasUnknownChanges, type KubernetesObject } from '../../../objects/object.ts'
 import { isUnsetNode } from '../../../objects/struct-reader.ts'
 import { deref, fieldOf, fieldsOf } from '../../../yaml/fields.ts'
 import { valueBelow } from '../../../yaml/template/written.ts'
 import { isolatesDirection } from '../defaults.ts'
+import { isDnsPort } from '../dns.ts'
 import { type NetworkPolicyRule, type PolicyPort, rulesForDirection } from '../model.ts'
 import { DIRECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -39,6 +40,7 @@ export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyM
     // Items that are not indented enough leave their list empty, and are reported as unknown fields.
     if (rules.some(({ fields }) => fields.some(({ key }) => !keys.some(listKey => listKey === key)))) continue
     for (const { rule, node, fields } of rules) {
+      if (allowsAnyResolver(rule, object)) continue
       const empty = keys.filter(key => {
         const value = deref(fields.find(field => field.key === key)?.value)
         if (value?.type === 'sequence') return value.items.length === 0 && !value.open
@@ -49,3 +51,17 @@ export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyM
   }
   return emptyKeysByRule
 }
+
+/** Whether a rule has a literal "to: []" and only DNS ports, which is a common way to allow any resolver. */
+function allowsAnyResolver({ path, ports }: NetworkPolicyRule, object: KubernetesObject): boolean {
+  if (ports.length === 0 || !ports.every(isOnlyForDns)) return false
+  const list = valueBelow(object.root, [...path.slice(object.path.length), 'to'])
+  if (list?.type !== 'sequence' || list.items.length > 0) return false
+  if (!object.rendered) return true
+  // A template that prints an empty value has the same output, but its author expected destinations.
+  const { object: source, span } = object.rendered.sourceOf(list)
+  return source.uri === object.uri && source.document.text.slice(span.start, span.end) === '[]'
+}
+
+const isOnlyForDns = (port: PolicyPort): boolean =>
+  port.endPort === undefined && (isDnsPort(port, 'UDP') || isDnsPort(port, 'TCP'))

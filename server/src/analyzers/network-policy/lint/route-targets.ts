@@ -45,6 +45,10 @@ export function listRouteTargets(namespace: string, { cluster, lookup }: Cluster
     return backendServices.flatMap(service => {
       const selector = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
       const pods = lookup.workloads(namespace, selector)
+      if (backend.targetPort !== undefined)
+        return service.ports
+          .flatMap(servicePort => targetsOf(pods, servicePort))
+          .filter(({ port }) => port.protocol === 'TCP' && port.number === backend.targetPort)
       return (route.caller === 'outside' ? service.ports : portsOf(service, backend)).flatMap(servicePort =>
         targetsOf(pods, servicePort),
       )

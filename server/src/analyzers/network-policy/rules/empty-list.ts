@@ -23,7 +23,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A "from", "to", "ports" or "port" that is written but empty, and therefore allows everything.',
     why: 'An empty list looks as if it allowed nothing, but Kubernetes treats it like a missing one: every peer, or every port. This often happens when a template loops over an empty value, or when the last item is removed.',
     ignores:
-      'Lists that a template or a patch may fill in, and directions that the policy does not isolate. Check the rendered output of a template to find its empty lists.',
+      'A literal "to: []" with only DNS ports, which means any resolver. Lists that a template or a patch may fill in, and directions that the policy does not isolate. Check the rendered output of a template to find its empty lists.',
     fixes:
       'Removes the rule, so that it allows nothing, or removes the key if allowing everything is intended. Not applied automatically.',
     bad: example(' []'),

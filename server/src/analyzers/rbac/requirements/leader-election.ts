@@ -1,11 +1,10 @@
 /** A program that elects a leader needs a Lease. */
 
-import { expandVariable, hasKubeconfig, parseGoBool, readFlags } from '../../../cluster/read-flags.ts'
+import { expandVariable, findElectionFlag, hasKubeconfig, readFlags } from '../../../cluster/read-flags.ts'
 import { LEASE_RULE } from '../names.ts'
 import type { ContainerContext, Program } from './program.ts'
 import type { Requirement } from './requirement.ts'
 
-const ELECTION_FLAG = /^--?(?:leader-elect|leader-election|enable-leader-election)$/
 const NAMESPACE_FLAG = /^--?leader-elect[a-z-]*-namespace$/
 
 const LEASE: Omit<Requirement, 'scope'> = {
@@ -17,10 +16,9 @@ const LEASE: Omit<Requirement, 'scope'> = {
 
 /** Returns the election of a container, if its namespace is known. Of repeated flags, the last one counts. */
 export function findLeaderElection({ container, containers, workload }: ContainerContext): Program | undefined {
-  const flags = readFlags(container)
-  const electionFlag = flags.findLast(({ name }) => ELECTION_FLAG.test(name))
-  if (!electionFlag || !parseGoBool(electionFlag.value ?? 'true') || containers.some(hasKubeconfig)) return undefined
-  const namespaceFlag = flags.findLast(({ name }) => NAMESPACE_FLAG.test(name))
+  const electionFlag = findElectionFlag(container)
+  if (!electionFlag || containers.some(hasKubeconfig)) return undefined
+  const namespaceFlag = readFlags(container).findLast(({ name }) => NAMESPACE_FLAG.test(name))
   const written = namespaceFlag?.value ?? namespaceFlag?.nextWord
   const namespace = written ? expandVariable(written, container, workload.namespace) : workload.namespace
   if (!namespace) return undefined

@@ -1,6 +1,8 @@
 import { groupBy } from '../../../../base/group-by.ts'
 import { isApiClient } from '../../../../cluster/api-client.ts'
 import { readPodTexts } from '../../../../cluster/read-containers.ts'
+import { findElectionFlag, hasKubeconfig } from '../../../../cluster/read-flags.ts'
+import { readPodSpec } from '../../../../cluster/read-pod-storage.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import { isNamespaced } from '../../../../objects/applied-to.ts'
 import { isFinalObject } from '../../../../objects/object.ts'
@@ -22,27 +24,37 @@ import { allowApiServerFix, findApiServerAttempts, isCutOffFromApiServer } from 
 
 export default defineCheck<PolicyContext>()({
   messages: {
-    cutOff:
-      'The pods of {workloads} cannot reach kube-apiserver, although their service account has a role. Add an egress rule for it.',
+    election:
+      'The pods of {workloads} cannot reach kube-apiserver, which they need for leader election. Add an egress rule for it.',
+    role: 'The pods of {workloads} cannot reach kube-apiserver, although their service account has a role. Add an egress rule if they call it.',
   },
   check(target, { report }) {
     const blocked = candidatesOf(target).flatMap(workload => {
-      const blamed = needsApiServer(workload, target) ? findBlamedPolicy(workload, target) : undefined
+      const blamed = mayNeedApiServer(workload, target) ? findBlamedPolicy(workload, target) : undefined
       return blamed && !isOtherPolicy(target, blamed) ? { workload, blamed } : []
     })
     for (const [blamed, group] of groupBy(blocked, ({ blamed }) => blamed)) {
-      const workloads = joinShortList(
-        group.map(({ workload }) => workload.name),
-        'and',
-      )
-      report('cutOff', egressPlace(blamed.policy), { workloads }, { fixes: [allowApiServerFix(blamed, target)] })
+      const electing = group.filter(({ workload }) => electsLeader(workload))
+      const isCertain = electing.length > 0
+      const names = (isCertain ? electing : group).map(({ workload }) => workload.name)
+      const data = { workloads: joinShortList(names, 'and') }
+      report(isCertain ? 'election' : 'role', egressPlace(blamed.policy), data, {
+        severity: isCertain ? 'warning' : 'information',
+        fixes: [allowApiServerFix(blamed, target)],
+      })
     }
   },
 })
 
 /** Every pod has the account "default" unless it asks for another, so a role of that account says little about this pod. */
-const needsApiServer = (workload: Workload, { cluster }: PolicyContext): boolean =>
+const mayNeedApiServer = (workload: Workload, { cluster }: PolicyContext): boolean =>
   isApiClient(workload, cluster) && readPodTexts(workload).serviceAccountName !== 'default'
+
+/** Leader election shows that the pods call kube-apiserver. A role does not, because many charts create one for every release. */
+function electsLeader(workload: Workload): boolean {
+  const containers = readPodSpec(workload).structs('containers')
+  return containers.some(findElectionFlag) && !containers.some(hasKubeconfig)
+}
 
 /** The workloads that the policy may isolate for egress. */
 function candidatesOf(target: PolicyContext): readonly Workload[] {

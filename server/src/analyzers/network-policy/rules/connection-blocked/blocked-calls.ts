@@ -12,6 +12,7 @@ import {
   listServiceWorkloads,
 } from './configured-calls.ts'
 import { type BlockedConnection, type Denial, findDenials, toCautiousEndpoint } from './denials.ts'
+import { isOppositeDirectionAdmitted } from './opposite-direction.ts'
 import { isExplainedByOtherWarning } from './other-warnings.ts'
 
 export interface BlockedCall extends BlockedConnection {
@@ -78,6 +79,7 @@ function toBlockedCall(call: ConfiguredCall, context: PolicyContext): BlockedCal
   }))
   const [connection] = connections
   if (!connection || connections.some(({ denials }) => denials.length === 0)) return undefined
+  if (isOppositeDirectionAdmitted(connection, context)) return undefined
   const denials = connection.denials.filter(denial => !isExplainedByOtherWarning(denial, connection, context))
   return denials.length > 0 ? { ...connection, denials, setting } : undefined
 }

@@ -2,6 +2,7 @@ import type { Workload } from '../../../../cluster/workload.ts'
 import { selectsLabels } from '../../../../objects/selectors.ts'
 import { findRuleCorrections, haveEvidence } from '../../diagnosis/corrections.ts'
 import { withoutTypo } from '../../diagnosis/label-typo.ts'
+import { diagnosePeer } from '../../diagnosis/peer.ts'
 import { diagnoseSubject } from '../../diagnosis/subject.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
@@ -21,8 +22,22 @@ export function isExplainedByOtherWarning(
     )
   return (
     policies.some(hasCorrection) ||
+    policies.some(indexed => missesCronJob(indexed, side, peer, context)) ||
     context.index.inNamespace(subject.namespace).some(indexed => missesWorkload(indexed, subject, context))
   )
+}
+
+/** Whether netpol/selects-no-pods warns that a peer has the name of this CronJob in job-name. */
+function missesCronJob(
+  { policy, object }: IndexedPolicy,
+  side: Denial['side'],
+  workload: Workload,
+  context: PolicyContext,
+): boolean {
+  if (workload.kind !== 'CronJob') return false
+  return policy[side]
+    .flatMap(rule => rule.peers.map(peer => diagnosePeer(peer, rule, { ...context, policy, object })))
+    .some(mistake => mistake?.type === 'cron-job' && mistake.workload === workload)
 }
 
 /** Whether netpol/selects-no-pods warns that a policy was written for a workload, and does not select it. */

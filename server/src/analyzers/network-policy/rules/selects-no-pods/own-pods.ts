@@ -23,6 +23,8 @@ import { isOtherPolicy } from '../../policy-context.ts'
 const messages = {
   typo: 'In {source}, this policy selects no pods in namespace "{namespace}". Did you mean "{suggestion}"?',
   namesake: 'This policy selects no pods, so it does not apply to {kind} "{name}". Its pods have {labels}.',
+  'cron-job':
+    'This policy selects no pods: the Jobs of CronJob "{name}" are named "{name}-NUMBER". Select a label of its pod template instead of {key}.',
   added:
     'kustomize adds "{label}" to the selectors of NetworkPolicies, but no pod has this label. The policies select no pods.',
 }
@@ -36,6 +38,16 @@ export const ownPods = defineCheck<PolicyContext>()({
     const mistake = diagnoseSubject(target)
     if (mistake?.type === 'namesake') reportNamesake(policy.podSelector, mistake.workload, report)
     if (mistake?.type === 'added-label') reportAddedLabel(mistake.label, mistake.addedBy, target, report)
+    if (mistake?.type === 'cron-job') {
+      const { workload, key } = mistake
+      const fixes = selectWorkloadFixes(policy.podSelector, workload)
+      report(
+        'cron-job',
+        atKey([...policy.podSelector.path, 'matchLabels', key]),
+        { name: workload.name, key },
+        { fixes },
+      )
+    }
     if (mistake?.type === 'pod-typo') {
       const { typo, isCertain } = mistake
       const data = { namespace: namespaceOfPolicy(policy), suggestion: formatLabelEntry(typo.meant) }

@@ -7,7 +7,7 @@ import { namespaceOfPolicy } from '../../defaults.ts'
 import { formatLabelEntry } from '../../diagnosis/label-typo.ts'
 import { diagnosePeer } from '../../diagnosis/peer.ts'
 import { findFirstOrPair, findOrPairEvidence } from '../../lint/or-pair.ts'
-import { correctTypoFix } from '../../lint/selector-fixes.ts'
+import { correctTypoFix, selectWorkloadFixes } from '../../lint/selector-fixes.ts'
 import type { NetworkPolicyRule, Peer } from '../../model.ts'
 import { allPolicyRules } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
@@ -17,6 +17,8 @@ export default defineCheck<PolicyContext>()({
     'pod-typo': 'This peer matches no pod in {source}. Did you mean "{suggestion}"?',
     'namespace-typo': 'This selects no namespace in {source}. Did you mean "{suggestion}"?',
     'dns-typo': 'This peer does not match the cluster DNS. Did you mean "{suggestion}"?',
+    'cron-job':
+      'This peer matches no pod: the Jobs of CronJob "{name}" are named "{name}-NUMBER". Select a label of its pod template instead of {key}.',
     elsewhere:
       "The labels match pods in {there}, but this peer selects only pods in {here}, the policy's namespace. Add a namespaceSelector if these are meant.",
   },
@@ -26,6 +28,11 @@ export default defineCheck<PolicyContext>()({
         const data = { there: quoteIfNeeded(mistake.namespace), here: quoteIfNeeded(namespaceOfPolicy(target.policy)) }
         const fixes = [selectNamespaceFix(peer, mistake.namespace)]
         report('elsewhere', atKey([...peer.path, 'podSelector']), data, { severity: 'information', fixes })
+      } else if (mistake.type === 'cron-job') {
+        const { workload, key } = mistake
+        const fixes = peer.podSelector ? selectWorkloadFixes(peer.podSelector, workload) : []
+        const place = atKey([...peer.path, 'podSelector', 'matchLabels', key])
+        report('cron-job', place, { name: workload.name, key }, { fixes })
       } else if (mistake.type !== 'owner') {
         const { type, typo } = mistake
         const isDoubtful = type === 'pod-typo' && !mistake.isCertain

@@ -1,0 +1,31 @@
+import type { Workload } from '../../../../cluster/workload.ts'
+import { asksForLabel } from '../../diagnosis/pod-selector.ts'
+import { type Direction, type Peer, rulesForDirection } from '../../model.ts'
+import { policiesIsolatingWorkload } from '../../pod-policies.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { podsMatchingPeer } from '../../selected-pods.ts'
+import type { WantedConnection } from './denials.ts'
+
+/**
+ * Whether a policy names the two workloads by label for the opposite direction. The address in the setting is then usually
+ * an allowed origin: the server names its client, and does not connect to it.
+ */
+export const isOppositeDirectionAdmitted = ({ from, to }: WantedConnection, context: PolicyContext): boolean =>
+  hasRuleForPeer(from, 'Ingress', to, context) || hasRuleForPeer(to, 'Egress', from, context)
+
+/** A selector that matches both workloads shows no direction, so it does not count. */
+function hasRuleForPeer(
+  subject: Workload,
+  direction: Direction,
+  peerWorkload: Workload,
+  context: PolicyContext,
+): boolean {
+  return (policiesIsolatingWorkload(subject, direction, context) ?? []).some(({ policy, object }) => {
+    const selectsOther = (peer: Peer) => {
+      if (!peer.podSelector || !asksForLabel(peer.podSelector)) return false
+      const pods = podsMatchingPeer(peer, { ...context, policy, object })
+      return pods.includes(peerWorkload) && !pods.includes(subject)
+    }
+    return rulesForDirection(policy, direction).some(({ peers }) => peers.some(selectsOther))
+  })
+}
