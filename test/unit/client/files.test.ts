@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { createWorkspaceFiles, type FileAccess } from '../../../client/src/files.ts'
+import { GO_FILES_GLOB } from '../../../server/src/base/file-names.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 
 /** Files by their path in the only folder of the workspace, "a:/". */
@@ -13,7 +14,7 @@ function access(files: { [path: string]: string }, found: readonly string[] = []
   }
   return {
     find: async (include, _exclude, most) =>
-      found.filter(uri => uri.endsWith('.go') === include.endsWith('.go')).slice(0, most),
+      found.filter(uri => uri.endsWith('.go') === (include === GO_FILES_GLOB)).slice(0, most),
     folders: () => ['a:'],
     entries: async folder => {
       const below = paths.flatMap(path => (path.startsWith(`${folder}/`) ? [path.slice(folder.length + 1)] : []))

@@ -53,10 +53,10 @@ describe('a pod with a role that cannot reach kube-apiserver', () => {
       'a token that only the pod asks for',
       { account: object('v1', 'ServiceAccount', NO_TOKEN), pod: client('automountServiceAccountToken: true') },
     ],
-  ])('is one information, which its fix removes, with %s', (_, changes) => {
+  ])('is one problem, which its fix removes, with %s', (_, changes) => {
     const text = Object.values({ ...CUT_OFF, ...changes }).join('\n---\n')
     const [problem, ...further] = problemsWith(changes)
-    assert.equal(problem?.severity, 'information')
+    assert.ok(problem)
     assert.deepEqual(further, [])
     const fixed = withEdits(text, problem.fixes?.[0]?.edits ?? [])
     assertAnswers(fixed, { 'shop/web -> kube-apiserver 443': true })
@@ -64,6 +64,7 @@ describe('a pod with a role that cannot reach kube-apiserver', () => {
 
   it.each([
     ['--leader-elect', 'warning'],
+    ['--verbose', 'information'],
     ['--leader-elect=false', 'information'],
     ['--leader-elect, --kubeconfig=/other', 'information'],
   ])('with the arguments %s has severity %s', (args, severity) => {
