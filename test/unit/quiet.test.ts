@@ -142,7 +142,10 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     '8000',
     '80',
     port => ({
-      a: egress('namespaceSelector: {}', `443}, {port: ${port}`) + pod('serviceAccountName: bot') + bind('shop'),
+      a:
+        egress('namespaceSelector: {}', `443}, {port: ${port}`) +
+        pod('serviceAccountName: bot, containers: [{args: [--leader-elect]}]') +
+        bind('shop'),
     }),
   ],
   [
