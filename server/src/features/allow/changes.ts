@@ -89,7 +89,8 @@ function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: 
     first.op === 'append' && first.index ? findItemInTemplate(built, [...path, first.index - 1], snapshot) : undefined
   const source = writtenAt(built, path)?.object
   if (!neighbor && source && !isFromTemplate(source, built)) return editWhereWritten(built, changes, snapshot)
-  const key = neighbor ?? findKeyInTemplate(built, path, snapshot)
+  const isScalarItem = typeof path.at(-1) === 'number' && nodeAt(built.document.root, path)?.type === 'scalar'
+  const key = neighbor ?? findKeyInTemplate(built, isScalarItem ? path.slice(0, -1) : path, snapshot)
   if (!key || isInRangeLoop(key)) return []
   const { hide, reveal } = createReleaseNameMask([built], key, snapshot)
   const hidden = changes.map(change => ('value' in change ? { ...change, value: hide(change.value, path) } : change))

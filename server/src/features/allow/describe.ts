@@ -72,7 +72,8 @@ const remediesInWords = (remedies: readonly Remedy[]): string[] =>
 
 function effectsInWords({ permissions, connections }: Diff): string[] {
   const opened = connections.filter(({ after }) => after.length > 0)
-  return [...new Set([...permissions.map(grantInWords), ...opened.map(({ from, to }) => `${from.name} -> ${to.name}`)])]
+  const gained = permissions.filter(({ change }) => change === 'gained')
+  return [...new Set([...gained.map(grantInWords), ...opened.map(({ from, to }) => `${from.name} -> ${to.name}`)])]
 }
 
 const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>

@@ -58,6 +58,7 @@ function placeChanges(
   const addedRules = ofObject.flatMap(edit => edit.addedRules ?? [])
   const edits = writeChanges(object, changes, snapshot)
   const generated = edits.some(({ uri }) => uri === object.uri) ? findGeneratedRole(object, snapshot) : undefined
+  if (generated && ofObject.some(({ replacesEntries }) => replacesEntries)) return []
   if (generated) edits.push(...editMarkers(addedRules, generated))
   // Without a named deployment all overlays were read, so the diff shows what a change of their base opens.
   const overlays = hasNamedDeployments(snapshot) ? kustomizationsAbove(object, snapshot, candidate.deployments) : []

@@ -100,10 +100,19 @@ function createObstacleQuery(question: Question, options: ExplainOptions): Snaps
 
 const listBlamedObjects = ({ remedies }: Obstacle) => remedies.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
 
-const askForObstacle = (cluster: Cluster, question: Question, options: ExplainOptions): Obstacle | undefined =>
+const askForObstacle = (
+  cluster: Cluster,
+  question: Question,
+  options: ExplainOptions,
+  snapshot?: Snapshot,
+): Obstacle | undefined =>
   findQuestionAnalyzer(question).questions.obstacle?.(
     cluster.memo(policyObjects),
-    { ...resolveServerSettings(options), cluster: cluster.manifests },
+    {
+      ...resolveServerSettings(options),
+      cluster: cluster.manifests,
+      listDefinitions: snapshot && (() => snapshot.written().manifests.definitions),
+    },
     question.requests,
   )
 
@@ -123,7 +132,8 @@ function* prepareQuestion(snapshot: Snapshot, question: Question, options: Expla
       choice.clusters.length > 1 && choice.clusters.every(cluster => toAsked(cluster).findObstacle()),
     hasPlace:
       !choice.isEmpty && query.subjects.every(subject => subject.type !== 'account' || isAccountOf(candidate, subject)),
-    findObstacle: () => askForObstacle(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options),
+    findObstacle: () =>
+      askForObstacle(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options, snapshot),
     listRejected: () => context.admittedIn(candidate).rejected,
   })
   return { choice, context, toAsked }

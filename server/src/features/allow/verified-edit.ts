@@ -97,9 +97,10 @@ function changesOtherKinds({ cluster: before, question }: Denial, after: AskedCl
 
 function closesAny(edit: VerifiedEdit): boolean {
   const { permissions, connections } = findUnstatedEffects(edit)
-  const mayClose = (change: ConnectionChange) => edit.remedies.some(({ correction }) => correction?.mayClose(change))
+  const mayClose = (change: ConnectionChange | PermissionChange) =>
+    edit.remedies.some(({ correction }) => correction?.mayClose(change))
   return (
-    permissions.some(({ change }) => change === 'lost') ||
+    permissions.some(change => change.change === 'lost' && !mayClose(change)) ||
     connections.some(change => change.workload || (change.before.length > 0 && !mayClose(change)))
   )
 }

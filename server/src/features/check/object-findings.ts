@@ -59,6 +59,7 @@ export function checkPolicy(
     before: findOld?.ofOtherKind,
     deployed: cluster && (() => cluster().deployed(analyzer)),
     areTogether: snapshot?.memo(createTogetherTest),
+    listDefinitions: snapshot && (() => snapshot.written().manifests.definitions),
     isSwitchedOnForCheck,
     // Only the text of a template shows for which versions it prints a field.
     chart: snapshot && !object.rendered ? () => findChartOfTemplate(object, snapshot) : undefined,
