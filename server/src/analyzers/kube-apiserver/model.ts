@@ -47,6 +47,8 @@ export interface Mount {
   isOwn?: true
   /** The changes that make it another mount, with the same name. */
   replace(mount: NewMount): Change[]
+  /** The changes that remove it, with its volume unless another mount uses that. */
+  remove(): Change[]
 }
 
 /** "any" can be a file or a folder. A "pod" volume is deleted with the pod. With "none", no volume has its name. */

@@ -58,6 +58,7 @@ export const createBuiltInMount = (mountPath: string, path: Path): Mount => ({
   path,
   isOwn: true,
   replace: () => [],
+  remove: () => [],
 })
 
 const readVolume = (volume: StructReader): Mount => ({
@@ -67,6 +68,7 @@ const readVolume = (volume: StructReader): Mount => ({
   hostPath: volume.text('hostPath'),
   path: volume.path,
   replace: mount => [{ op: 'set', path: volume.path, value: toVolume({ ...mount, name: volume.text('name') }) }],
+  remove: () => [{ op: 'remove', path: volume.path }],
 })
 
 const toVolume = ({ name, path, type, readOnly }: NewMount) => ({

@@ -25,9 +25,12 @@ export function readStaticPodApiServer(root: MappingNode, path: Path): ApiServer
   const shared = new Set(
     others.flatMap(otherContainer => structsOf(otherContainer, 'volumeMounts')).map(mount => mount.text('name')),
   )
-  const mounts = structsOf(container, 'volumeMounts').map(mount =>
-    readMount(mount, volumes, shared.has(mount.text('name'))),
-  )
+  const volumeMounts = structsOf(container, 'volumeMounts')
+  const mounts = volumeMounts.map(mount => {
+    const name = mount.text('name')
+    const hasSibling = volumeMounts.some(sibling => sibling !== mount && sibling.text('name') === name)
+    return readMount(mount, volumes, shared.has(name), hasSibling)
+  })
   const words = [...wordsOf(container, 'command'), ...wordsOf(container, 'args')]
   const list = container.given('args') ? 'args' : 'command'
   return {
@@ -72,7 +75,13 @@ function volumeOf(volume: StructReader, isStatic: boolean): [string, Volume] {
   return [volume.text('name'), { source, needsApi, hostPath: host?.text('path'), path: volume.path }]
 }
 
-function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>, isShared: boolean): Mount {
+/** `hasSibling`: the container mounts the same volume at another path too. */
+function readMount(
+  mount: StructReader,
+  volumes: ReadonlyMap<string, Volume>,
+  isShared: boolean,
+  hasSibling: boolean,
+): Mount {
   const {
     source,
     hostPath,
@@ -97,6 +106,8 @@ function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>, is
           ]
         : []
     },
+    remove: () =>
+      [mount.path, ...(path && !isShared && !hasSibling ? [path] : [])].map(path => ({ op: 'remove', path })),
   }
 }
 

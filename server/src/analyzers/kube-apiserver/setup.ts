@@ -1,7 +1,7 @@
 import type { Minor } from '../../kubernetes/version.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import type { ApiServer, NewMount, ServerParts } from './model.ts'
+import type { ApiServer, Mount, NewMount, ServerParts } from './model.ts'
 import type { GivenFlag } from './read-flags.ts'
 import { isExactMountPath, type ServerContext } from './review.ts'
 import { validateAuditFlags } from './validate.ts'
@@ -82,6 +82,14 @@ export function mountFromNodeFixes(server: ApiServer, added: NewMount, file = ad
   return changes.length === 0 || added.path === '/'
     ? []
     : [{ title: `Mount ${added.path} from the node`, changes, outer: onNodes(server, [added]) }]
+}
+
+/** Removes the mount of a log file whose folder is mounted too. If there is no such folder, mounts it instead. */
+export function replaceLogFileMountFixes(server: ApiServer, file: Mount, folder: NewMount): FixPlan[] {
+  if (!server.mounts.some(mount => isExactMountPath(folder.path, mount)))
+    return mountFromNodeFixes(server, folder, file.mountPath)
+  const changes = file.remove()
+  return changes.length === 0 ? [] : [{ title: `Remove the mount of ${file.mountPath}`, changes }]
 }
 
 /** Gives a flag another value. There is no fix if the value is a word of its own. */

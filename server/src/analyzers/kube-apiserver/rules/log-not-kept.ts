@@ -10,7 +10,7 @@ import {
   resolveFileFlag,
   type ServerContext,
 } from '../review.ts'
-import { createLogMount, mountFromNodeFixes, unquoteFlagFixes } from '../setup.ts'
+import { createLogMount, mountFromNodeFixes, replaceLogFileMountFixes, unquoteFlagFixes } from '../setup.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/log-not-kept',
@@ -19,7 +19,8 @@ export default defineRule<ServerContext>()({
     finds: 'An audit log that kube-apiserver cannot write, cannot rotate, or loses when its pod is replaced.',
     why: 'The log is written into the container. Only a folder that is mounted from the node is still there after the next restart. A single mounted file cannot be renamed, so it grows until the disk is full. With readOnly, kube-apiserver does not start.',
     ignores: 'Standard output, which the container runtime keeps, and an emptyDir that another container reads.',
-    fixes: 'Mounts the folder of the node at the same path.',
+    fixes:
+      'Mounts the folder of the node at the same path. If that folder is already mounted, removes the mount of the file.',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [POLICY_MOUNT] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },
@@ -62,6 +63,7 @@ export default defineRule<ServerContext>()({
     } else if (mount.source === 'pod' && !mount.isShared) report('pod', atEntry(mount.path), {}, { fixes })
     else if (mount.source === 'folder' && isExactMountPath(log.value, mount))
       report('folder', atEntry(log.path), {}, { severity: 'error' })
-    else if (isExactMountPath(log.value, mount)) report('file', atEntry(mount.path), {}, { fixes })
+    else if (isExactMountPath(log.value, mount))
+      report('file', atEntry(mount.path), {}, { fixes: replaceLogFileMountFixes(server, mount, added) })
   },
 })
