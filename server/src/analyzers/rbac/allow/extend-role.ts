@@ -2,11 +2,13 @@
 
 import type { GrantedRule } from '../../../api/request.ts'
 import type { Change } from '../../../yaml/change.ts'
-import type { IndexedRole, PolicyRule, RuleList } from '../model.ts'
+import { type IndexedRole, type PolicyRule, type RuleList, toPolicyRule } from '../model.ts'
 import { rulesOnGroup, rulesOnResource } from './grantee.ts'
 
 /** The ways to add the rules, the shortest first: as items of similar rules, and as rules of their own. */
-export function listRoleExtensions(role: IndexedRole, rules: readonly GrantedRule[]): Change[][] {
+export function listRoleExtensions(role: IndexedRole, given: readonly GrantedRule[]): Change[][] {
+  const isGenerated = hasGeneratorLayout(role)
+  const rules = isGenerated ? sortLikeGenerator(given) : given
   const appended = rules.map(rule => appendRule(role, rule))
   const unused = new Set(role.model.rules)
   const widened = rules.map(wanted => {
@@ -14,17 +16,54 @@ export function listRoleExtensions(role: IndexedRole, rules: readonly GrantedRul
     if (!similar) return [appendRule(role, wanted)]
     unused.delete(similar.rule)
     const missing = (wanted[similar.list] ?? []).filter(item => !similar.rule[similar.list].includes(item))
-    return missing.map((value): Change => ({ op: 'append', path: [...similar.rule.path, similar.list], value }))
+    const path = [...similar.rule.path, similar.list]
+    const positionOf = (value: string) => similar.rule[similar.list].filter(item => item < value).length
+    return missing.map(
+      (value): Change => ({ op: 'append', path, value, ...(isGenerated && { index: positionOf(value) }) }),
+    )
   })
   return unused.size < role.model.rules.length ? [widened.flat(), appended] : [appended]
 }
 
-/** A rule follows the first one for its resource or API group. In a template, it then shares the conditions of that rule. */
 function appendRule(role: IndexedRole, rule: GrantedRule): Change {
-  const [neighbor] = [...rulesOnResource(role, rule, true), ...rulesOnGroup(role.model, rule)]
-  const path = [...role.model.path, 'rules']
-  return { op: 'append', path, value: rule, ...(neighbor && { index: neighbor.index + 1 }) }
+  const index = findSortedPosition(role, rule) ?? findPositionAfterNeighbor(role, rule)
+  return { op: 'append', path: [...role.model.path, 'rules'], value: rule, ...(index !== undefined && { index }) }
 }
+
+/** A rule follows the first one for its resource or API group. In a template, it then shares the conditions of that rule. */
+function findPositionAfterNeighbor(role: IndexedRole, rule: GrantedRule): number | undefined {
+  const [neighbor] = [...rulesOnResource(role, rule, true), ...rulesOnGroup(role.model, rule)]
+  return neighbor && neighbor.index + 1
+}
+
+/** The position at which controller-gen would write the rule; undefined unless the role has its layout. */
+function findSortedPosition(role: IndexedRole, rule: GrantedRule): number | undefined {
+  const key = sortKey(toPolicyRule(rule))
+  return hasGeneratorLayout(role) ? role.model.rules.filter(existing => sortKey(existing) <= key).length : undefined
+}
+
+/**
+ * Whether the rules and their lists are sorted, as controller-gen writes them. A template does not count, because a sorted
+ * position could be inside an unrelated condition.
+ */
+const hasGeneratorLayout = ({ model: { rules }, object }: IndexedRole): boolean =>
+  !object.rendered &&
+  rules.length > 1 &&
+  isSorted(rules.map(sortKey)) &&
+  rules.every(rule => LISTS.every(list => isSorted(rule[list])))
+
+const isSorted = (items: readonly string[]): boolean => items.every((item, i) => (items[i - 1] ?? '') <= item)
+
+const sortLikeGenerator = (rules: readonly GrantedRule[]): GrantedRule[] =>
+  rules
+    .map(
+      (rule): GrantedRule => Object.fromEntries(Object.entries(rule).map(([list, items]) => [list, items.toSorted()])),
+    )
+    .sort((a, b) => (sortKey(toPolicyRule(a)) < sortKey(toPolicyRule(b)) ? -1 : 1))
+
+/** `ruleKey` in pkg/rbac/parser.go of controller-tools. */
+const sortKey = ({ apiGroups, resources, resourceNames, nonResourceURLs }: PolicyRule): string =>
+  [apiGroups, resources, resourceNames, nonResourceURLs].map(items => items.join('&')).join(' + ')
 
 const LISTS: readonly RuleList[] = ['verbs', 'resourceNames', 'resources', 'nonResourceURLs', 'apiGroups']
 
