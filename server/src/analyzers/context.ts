@@ -2,6 +2,7 @@ import type { BucketPermission } from '../api/bucket-permission.ts'
 import { memoize } from '../base/memoize.ts'
 import type { Chart } from '../cluster/chart.ts'
 import type { ManifestCluster } from '../cluster/cluster.ts'
+import type { Definition } from '../cluster/read-definition.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { DeployedObjects } from './deployed-objects.ts'
@@ -20,6 +21,8 @@ export interface CheckContext {
   before?: ((object: KubernetesObject) => KubernetesObject | undefined) | undefined
   /** What else is in the files that are checked together; undefined if a document is checked alone. */
   deployed?: (() => DeployedObjects) | undefined
+  /** The custom resources of the whole repository. CRDs are often installed apart from the roles that name them. */
+  listDefinitions?: (() => readonly Definition[]) | undefined
   /** Whether no one will see what a rule finds. Default: all rules run. */
   isRuleOff?: ((ruleId: string) => boolean) | undefined
   /** Default: `areInOneFile`. */

@@ -49,8 +49,8 @@ export interface Remedy {
 }
 
 export interface Correction {
-  /** Whether some ports may close, because no known pod uses them. */
-  mayClose(change: ConnectionChange): boolean
+  /** Whether ports may close or a permission may be lost, because no known pod uses them. */
+  mayClose(change: ConnectionChange | PermissionChange): boolean
 }
 
 /** An edit of built objects. It does not know the files that they are built from. */
@@ -61,6 +61,8 @@ export interface ChangedObject {
   changes: readonly Change[]
   /** For a role: what the changes grant. If the role is generated, its markers get the same. */
   addedRules?: readonly GrantedRule[]
+  /** For a role: the changes also replace entries. This is not written to a generated role, whose markers would restore them. */
+  replacesEntries?: boolean
   /** For a new rule of a policy: its peers. A chart may have a list of peers for its port. */
   addedPeers?: readonly Json[]
 }

@@ -14,7 +14,7 @@ import { readAccessObject, readAccountWithoutToken } from './read-access.ts'
 import { type CidrGroup, type ClusterNode, readCidrGroup, readClusterNode } from './read-addresses.ts'
 import { readCallerRoute } from './read-caller.ts'
 import { type DriverAttachment, readDriverAttachment } from './read-csi-driver.ts'
-import { type Definition, readCrd } from './read-definition.ts'
+import { type Definition, readDefinitions } from './read-definition.ts'
 import { readNamespace, withNameLabel } from './read-namespace.ts'
 import { readRoute } from './read-route.ts'
 import { readCoreService } from './read-service.ts'
@@ -123,7 +123,7 @@ export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObj
     accountsWithoutToken: objects.flatMap(object => readAccountWithoutToken(object) ?? []),
     tokenSecrets: objects.flatMap(object => readTokenSecret(object) ?? []),
     otherPolicies: objects.flatMap(object => readOtherPolicy(object) ?? []),
-    definitions: objects.flatMap(object => readCrd(object) ?? []),
+    definitions: objects.flatMap(readDefinitions),
   }
   const isUsed = Object.values(part).some((list: readonly unknown[]) => list.length > 0)
   const isStored = objects.some(object => object.isStored)

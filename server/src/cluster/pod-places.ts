@@ -63,6 +63,7 @@ const KINDS = [
   'WebhookConfiguration',
   'RoleBinding',
   'CustomResourceDefinition',
+  'CompositeResourceDefinition',
 ]
 const KIND = new RegExp(`kind[\\\\'"]*[ \\t]*:\\s*[\\\\'"]*[A-Za-z]{0,20}(?:${KINDS.join('|')})`)
 

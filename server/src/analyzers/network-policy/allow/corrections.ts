@@ -5,7 +5,6 @@ import { listAnd } from '../../../base/wording.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { selectsLabels } from '../../../objects/selectors.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
-import type { Correction } from '../../remedy.ts'
 import { findRuleCorrections, haveEvidence, type RuleCorrection } from '../diagnosis/corrections.ts'
 import { withoutTypo } from '../diagnosis/label-typo.ts'
 import type { SubjectMistake } from '../diagnosis/subject.ts'
@@ -18,11 +17,13 @@ import type { SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
-export interface SideCorrection extends SideEdit, Correction {
+export interface SideCorrection extends SideEdit {
   /** 'Change "app: countre" to "app: counter" in NetworkPolicy shop/web' */
   title: string
   /** Why the old value can go. */
   reason: string
+  /** Whether some ports may close, because no known pod uses them. */
+  mayClose(change: ConnectionChange): boolean
 }
 
 /** The correction after which the policies of one end allow a connection: of a rule, or of the selector of a policy. */

@@ -36,7 +36,7 @@ export function listCorrectingRemedies(
       '. ',
     ),
     edits: [...corrections.map(({ edit }) => edit), ...(addition?.edits ?? [])],
-    correction: { mayClose: change => corrections.some(({ mayClose }) => mayClose(change)) },
+    correction: { mayClose: change => 'side' in change && corrections.some(({ mayClose }) => mayClose(change)) },
   }))
 }
 

@@ -3,6 +3,7 @@
 import type { PermissionChange } from '../../../api/diff.ts'
 import type { GrantedRule } from '../../../api/request.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
+import type { Remedy } from '../../remedy.ts'
 import { findAggregationTarget, isStoredDefault } from '../default-roles.ts'
 import { userOfAccountSubject } from '../defaults.ts'
 import type { AnyRole, IndexedBinding, IndexedRole, PolicyRule } from '../model.ts'
@@ -16,6 +17,9 @@ export interface Grantee {
   namespace: string
   index: RbacIndex
 }
+
+/** Returns the danger of giving rules to the user, and the changes that a title about them states. */
+export type DescribeGrant = (rules: readonly GrantedRule[], namespace: string) => Pick<Remedy, 'danger' | 'isStated'>
 
 export function subjectOfUser(user: string): PermissionChange['subject'] {
   const account = parseServiceAccountUser(user)

@@ -1,5 +1,6 @@
 /** The edits that grant missing permissions to one user. */
 
+import type { PermissionChange } from '../../../api/diff.ts'
 import type { ApiRequest, GrantedRule, Request } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { prefilter } from '../../../base/prefilter.ts'
@@ -22,6 +23,7 @@ import type { RbacIndex } from '../rbac-index.ts'
 import { addBucketToRole, buildBucketAnnotation, findMissingBuckets } from './buckets.ts'
 import { listRoleExtensions } from './extend-role.ts'
 import {
+  type DescribeGrant,
   findApplicableRoles,
   findBestRole,
   findExactRoles,
@@ -33,6 +35,8 @@ import { findMissingPermissions } from './needed.ts'
 import { buildNewRoleRemedy } from './new-role.ts'
 import { adviseToLimitProgram, assignRulesToRoles, type Need } from './program.ts'
 import { findSidecarNeeds, type SidecarNeeds } from './sidecar-needs.ts'
+import { findRuleCorrections, type RuleCorrection } from './wrong-resource.ts'
+import { buildRoleRefRemedies } from './wrong-role.ts'
 import { buildSubjectRemedies } from './wrong-subject.ts'
 
 const NO_USER = 'It names no user. Add one with --as'
@@ -66,7 +70,14 @@ export function findPermissionObstacle(
   const grant = createGrant(grantee, context)
   const advice = adviseToLimitProgram(first.permission, grantee)
   const sidecarNeeds = findSidecarNeeds(needs, grantee, context)
+  const corrections = findRuleCorrections(
+    needs.map(({ permission }) => permission),
+    grantee,
+    context,
+  )
   const remedies = [
+    ...(corrections.length > 0 ? [joinCorrections(corrections, grant)] : []),
+    ...buildRoleRefRemedies(first.permission, grantee, grant.describe),
     ...buildSubjectRemedies(first.permission, grantee, context.cluster),
     ...(sidecarNeeds ? remediesForSidecar(sidecarNeeds, grantee, context) : []),
     ...(parseServiceAccountUser(user) ? remediesForProgram(needs, grantee, grant) : []),
@@ -81,6 +92,21 @@ const mayGrant = prefilter(
     [resource || path, 'roleRef', 'Cluster'].some(word => text.includes(word)) ||
     (text.includes(verb) && !text.includes('resources')),
 )
+
+const joinCorrections = (corrections: readonly RuleCorrection[], grant: Grant): Remedy => ({
+  ...joinRemedies(corrections.map(grant.byCorrection)),
+  correction: {
+    mayClose: change =>
+      'rule' in change &&
+      isCoveredBy(
+        change,
+        corrections.map(({ dead }) => dead),
+      ),
+  },
+})
+
+const isCoveredBy = ({ rule, namespace }: PermissionChange, rules: readonly GrantedRule[]): boolean =>
+  findUncoveredPermissions(toPolicyRule(rule), namespace, rules.map(toPolicyRule)).length === 0
 
 function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: Grant): Remedy[] {
   const byRole = assignRulesToRoles(needs, grantee)
@@ -151,18 +177,19 @@ interface Grant {
   inRoles(extensions: readonly Extension[]): Remedy[]
   /** Default: in the namespace in which they are missing. */
   inNewRole(rules: readonly GrantedRule[], namespace?: string): Remedy
+  byCorrection(correction: RuleCorrection): Remedy
+  describe: DescribeGrant
 }
 
 function createGrant(grantee: Grantee, context: ExplainContext): Grant {
   const { user, groups, index } = grantee
   const held = () => collectGrants(user, groups, index).rules.map(({ effective }) => effective.rule)
-  const describe = (rules: readonly GrantedRule[], namespace: string): Pick<Remedy, 'danger' | 'isStated'> => ({
+  const describe: DescribeGrant = (rules, namespace) => ({
     danger:
       rules.map(rule => describeDanger(rule, namespace, held, index, `User ${user}`)?.text).find(Boolean) ??
       (rules.some(hasWildcard) ? 'do all that the wildcard matches' : undefined),
     isStated: change =>
-      formatSubjectName(change.subject) === formatSubjectName(subjectOfUser(user)) &&
-      findUncoveredPermissions(toPolicyRule(change.rule), change.namespace, rules.map(toPolicyRule)).length === 0,
+      formatSubjectName(change.subject) === formatSubjectName(subjectOfUser(user)) && isCoveredBy(change, rules),
   })
   const scopeOf = (role: IndexedRole) =>
     index.bindingsOf(role).some(binding => binding.namespace === grantee.namespace) ? grantee.namespace : ''
@@ -184,7 +211,12 @@ function createGrant(grantee: Grantee, context: ExplainContext): Grant {
     ...buildNewRoleRemedy(rules, rulesInWords(rules), { ...grantee, namespace }, context),
     ...describe(rules, namespace),
   })
-  return { inRoles, inNewRole }
+  const byCorrection = ({ role, title, changes, granted }: RuleCorrection): Remedy => ({
+    title: `${title}. This grants ${permissionsInWords(granted)}${scopeOf(role) === grantee.namespace ? '' : ' (for all namespaces)'}`,
+    edits: [{ object: role.object, changes, addedRules: [granted], replacesEntries: true }],
+    ...describe([granted], scopeOf(role)),
+  })
+  return { inRoles, inNewRole, byCorrection, describe }
 }
 
 const rulesInWords = (rules: readonly GrantedRule[]): string => listAnd(rules.map(permissionsInWords))

@@ -1,10 +1,13 @@
-/** A binding that was meant for a service account, and names it with another namespace or kind. */
+/** A binding that was meant for a service account, and names it with another namespace or kind, or as "default". */
 
+import type { PermissionChange } from '../../../api/diff.ts'
 import { listAnd } from '../../../base/wording.ts'
+import { listAccountUses } from '../../../cluster/account-use.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
-import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
+import { parseServiceAccountUser, userOfAccount } from '../../../kubernetes/identities.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { formatSubjectName } from '../../granted-rule.ts'
 import type { Remedy } from '../../remedy.ts'
 import { roleRuleAllows } from '../evaluate/match.ts'
@@ -14,7 +17,7 @@ import type { RbacIndex } from '../rbac-index.ts'
 import type { Grantee } from './grantee.ts'
 import { objectsOfAccount } from './new-role.ts'
 
-/** Corrects the bindings for an account that does not exist, if the user has its name and needs one of their roles. */
+/** Corrects the bindings for a namesake that does not exist, or for an unused "default", if the user needs one of their roles. */
 export function buildSubjectRemedies(
   permission: RequestAttributes,
   { user, index }: Grantee,
@@ -22,9 +25,14 @@ export function buildSubjectRemedies(
 ): Remedy[] {
   const account = parseServiceAccountUser(user)
   if (!account || objectsOfAccount(account, index, cluster).length === 0) return []
+  const replacesDefault = hasReplacedDefault(account, index, cluster)
+  const isDefault = ({ kind, name, namespace }: PermissionChange['subject']) =>
+    kind === 'ServiceAccount' && name === 'default' && namespace === account.namespace
   const isMistaken = (subject: Subject, binding: IndexedBinding) => {
-    if (subject.name !== account.name || subject.kind === 'Group' || !isCertainSubject(subject)) return false
+    if (subject.kind === 'Group' || !isCertainSubject(subject)) return false
     const named = { namespace: subject.namespace || binding.namespace, name: subject.name }
+    if (subject.kind === 'ServiceAccount' && isDefault({ kind: subject.kind, ...named })) return replacesDefault
+    if (subject.name !== account.name) return false
     return subject.kind === 'User' || !canExist(named, index, cluster)
   }
   const mistakes = index.bindings.flatMap(binding =>
@@ -39,10 +47,24 @@ export function buildSubjectRemedies(
         object: binding.object,
         changes: changeSubjectFix(subject, intended).changes,
       })),
-      isUsual: true,
+      correction: { mayClose: change => 'subject' in change && replacesDefault && isDefault(change.subject) },
       isStated: ({ subject }) => subject.name === account.name,
     },
   ]
+}
+
+/** Whether no pod of the namespace runs as "default", and this is the only account in use there that has no binding. */
+function hasReplacedDefault(
+  { namespace, name }: { namespace: string; name: string },
+  index: RbacIndex,
+  cluster: ManifestCluster,
+): boolean {
+  const uses = listAccountUses(cluster).filter(use => use.namespace === namespace)
+  const used = [...new Set(uses.map(({ account }) => account))]
+  if (used.includes('default') || used.some(hasPlaceholder) || mayBeInGap(cluster, ['Deployment'], namespace))
+    return false
+  const unbound = used.filter(account => index.boundUser(userOfAccount(namespace, account)).length === 0)
+  return unbound.length === 1 && unbound[0] === name
 }
 
 /** Every namespace has the account "default", and a remote chart can create any other. */

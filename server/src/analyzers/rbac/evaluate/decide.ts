@@ -96,7 +96,7 @@ function nearMisses(
 }
 
 /** The unbound roles that would allow the request. With `includesMisses`, falls back to near misses, then to the only role. */
-function findUnboundRoles(request: RequestAttributes, index: RbacIndex, includesMisses: boolean): UnboundRole[] {
+export function findUnboundRoles(request: RequestAttributes, index: RbacIndex, includesMisses: boolean): UnboundRole[] {
   const isInScope = ({ namespace }: IndexedRole) => namespace === '' || namespace === request.namespace
   const results = index.roles
     .filter(

@@ -11,8 +11,13 @@ import { unknownGroupCheck } from '../../access-lists/checks/unknown-group.ts'
 import { unknownResourceCheck } from '../../access-lists/checks/unknown-resource.ts'
 import { wrongGroupCheck } from '../../access-lists/checks/wrong-group.ts'
 import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
+import { correctItemFix } from '../../lists.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
+import { findAggregationTarget } from '../default-roles.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { toEditableRuleList } from '../lint/edit-rule.ts'
 import { type AbsentItem, findAbsentResources } from '../lint/gone.ts'
+import { findNearPlurals } from '../lint/near-plural.ts'
 import {
   hasTooManyResourcePairs,
   listResourceRules,
@@ -22,8 +27,9 @@ import {
 import { roleGroupMoveFixes } from '../lint/right-groups.ts'
 import { isReadVerb } from '../lint/verbs.ts'
 import { accessListsOfRole } from '../lists.ts'
-import type { PolicyRule } from '../model.ts'
+import { isRoleModel, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+import { toLocatedObject } from '../rbac-index.ts'
 
 const movedGroup = defineCheck<RbacContext>()({
   messages: {
@@ -64,6 +70,31 @@ const movedGroup = defineCheck<RbacContext>()({
 type Moved = AbsentItem & { home: GroupResource }
 
 const isMoved = (item: AbsentItem): item is Moved => item.home !== undefined
+
+const nearPlural = defineCheck<RbacContext>()({
+  severity: 'information',
+  messages: {
+    near: 'No CRD of group "{group}" in this repository has the plural "{name}". Did you mean "{suggestion}"?',
+  },
+  check(target, { report }) {
+    const mistakes = findNearPlurals(target)
+    if (mistakes.length === 0 || !isInstalled(target)) return
+    for (const { rule, index, item, to } of mistakes) {
+      const data = { group: to.group, name: withoutSubresource(item), suggestion: to.resource }
+      const fixes = correctItemFix(toEditableRuleList(rule, 'resources'), index, [to.resource])
+      report('near', atValue([...rule.path, 'resources', index]), data, { fixes })
+    }
+  },
+})
+
+/** Whether a role is in a chart, bound or aggregated. Other roles are often unused scaffolding. */
+function isInstalled({ object, model, context }: RbacContext): boolean {
+  if (!isRoleModel(model)) return false
+  if (object.rendered || findAggregationTarget(model) !== undefined) return true
+  const index = getDeployedRbacIndex(object, context)
+  const isCollected = index.roles.some(role => index.rulesOf(role).some(({ from }) => from?.model === model))
+  return isCollected || index.bindingsOf(toLocatedObject(object, model)).length > 0
+}
 
 const subresourceAsName = defineCheck<RbacContext>()({
   messages: {
@@ -117,7 +148,7 @@ export default defineRule<RbacContext>()({
       'An API group, resource or pattern that no request has: group "core" or "apps/v1", "Pod", "pods/*", ingresses in extensions, exec in resourceNames.',
     why: 'Groups and resources are compared literally with the URL of the request. A group has no version, and the core group is "". A resource is a lowercase plural, as "kubectl api-resources" lists it, and is granted only in the group that serves it now. A subresource follows a slash. The only patterns are "*" and "*/status". Kubernetes accepts anything else, but the intended requests are denied.',
     ignores:
-      'Groups of custom resources, except for uppercase letters and typos in well-known ones; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). The severity is hint or information if the entry is probably a leftover, for example because the role also grants what it means.',
+      'Groups of custom resources, except for uppercase letters, typos in well-known ones, and near misses of the plural of a CRD in the repository, which are information; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). The severity is hint or information if the entry is probably a leftover, for example because the role also grants what it means.',
     fixes:
       'Changes it to the intended group, name or pattern, or moves the resource to a rule for its group. This changes what the role grants, so it is not applied automatically.',
     bad: roleExample([
@@ -135,6 +166,7 @@ export default defineRule<RbacContext>()({
       check('rbac', accessListsOfRole),
     ),
     movedGroup,
+    nearPlural,
     subresourceAsName,
   ],
 })

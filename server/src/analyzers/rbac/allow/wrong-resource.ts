@@ -1,0 +1,127 @@
+/** Corrects the rules that were meant for a request, and name its resource with the wrong API group or plural. */
+
+import type { GrantedRule } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { quotedAnd } from '../../../base/wording.ts'
+import { apiGroupInWords, findGroupAbsence } from '../../../kubernetes/api-groups.ts'
+import type { GroupResource } from '../../../kubernetes/resource-table.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import type { Change } from '../../../yaml/change.ts'
+import { withoutSubresource } from '../../access-lists/access-lists.ts'
+import { servedGroupsOfList, suggestIntendedGroups } from '../../access-lists/dead-groups.ts'
+import { type FaultyItem, findFaultyResources } from '../../access-lists/faulty-items.ts'
+import type { CheckContext } from '../../context.ts'
+import { roleRuleAllows } from '../evaluate/match.ts'
+import { findAbsentResources } from '../lint/gone.ts'
+import { findNearPlurals, type MistakenItem } from '../lint/near-plural.ts'
+import type { RuleResources } from '../lint/resource-rules.ts'
+import { roleGroupMoveFixes } from '../lint/right-groups.ts'
+import { accessListsOfRole } from '../lists.ts'
+import type { IndexedRole, PolicyRule } from '../model.ts'
+import { createRbacContext } from '../rbac-context.ts'
+import { findApplicableRoles, type Grantee } from './grantee.ts'
+
+export interface RuleCorrection {
+  role: IndexedRole
+  /** 'Change "batchs" to "batches" in ClusterRole kiln' */
+  title: string
+  changes: readonly Change[]
+  /** The entries that are replaced. They match no request. */
+  dead: GrantedRule
+  /** The same entries after the correction. */
+  granted: GrantedRule
+}
+
+/** Returns at most one correction for each rule, and none unless together they grant all the permissions. */
+export function findRuleCorrections(
+  permissions: readonly RequestAttributes[],
+  grantee: Grantee,
+  context: CheckContext,
+): RuleCorrection[] {
+  const mistakes = findApplicableRoles(grantee).flatMap(indexed =>
+    listMistakenItems(indexed, context).map(mistake => ({ ...mistake, indexed })),
+  )
+  const causes = permissions.flatMap(permission => mistakes.find(mistake => isMeantFor(mistake, permission)) ?? [])
+  if (causes.length < permissions.length) return []
+  const corrections = Array.from(
+    groupBy(causes, ({ rule }) => rule).values(),
+    ([cause]) => cause && correctRule(cause, mistakes, context.version),
+  )
+  return corrections.every(correction => correction !== undefined) ? corrections : []
+}
+
+const isMeantFor = ({ rule, to }: MistakenItem, permission: RequestAttributes): boolean =>
+  roleRuleAllows({ ...rule, apiGroups: [to.group], resources: [to.resource] }, permission) === true
+
+/** The items for which rbac/unknown-resource knows the intended resource. */
+function listMistakenItems({ object, model }: IndexedRole, context: CheckContext): MistakenItem[] {
+  const target = createRbacContext(object, model, context)
+  const lists = accessListsOfRole(target, context.version)
+  const faulty = lists.memo(findFaultyResources).flatMap(faultyItem => {
+    const { list, index, item } = faultyItem
+    return listIntendedResources(faultyItem).map(to => ({ role: list.role, rule: list.rule, index, item, to }))
+  })
+  return [
+    ...faulty,
+    ...lists.memo(findAbsentResources).flatMap(({ home, ...absent }) => (home ? { ...absent, to: home } : [])),
+    ...lists.resources.flatMap(list => listItemsOfMisspelledGroup(list, context.version)),
+    ...findNearPlurals(target),
+  ]
+}
+
+function listIntendedResources({ list, fault }: FaultyItem): GroupResource[] {
+  const resource = 'suggestion' in fault ? fault.suggestion : undefined
+  if (resource === undefined) return []
+  return (fault.fault === 'wrong-group' ? [fault.group] : list.groups).map(group => ({ group, resource }))
+}
+
+/** The items of a rule whose only group never existed, such as "core" or "apps/v1". */
+function listItemsOfMisspelledGroup(list: RuleResources, version: Minor): MistakenItem[] {
+  const { role, rule, groups } = list
+  const isRemoved = groups.some(group => findGroupAbsence(group, version))
+  if (groups.length !== 1 || isRemoved || servedGroupsOfList(list, version).length > 0) return []
+  return suggestIntendedGroups(list).flatMap(group =>
+    rule.resources.map((item, index) => ({ role, rule, index, item, to: { group, resource: item } })),
+  )
+}
+
+/** Like the quick fix, a move takes along all items that belong in the same group. A new name also applies to subresources. */
+function correctRule(
+  cause: MistakenItem & { indexed: IndexedRole },
+  mistakes: readonly MistakenItem[],
+  version: Minor,
+): RuleCorrection | undefined {
+  const { rule, to, indexed: role } = cause
+  const isMove = !rule.apiGroups.includes(to.group)
+  const items = mistakes
+    .filter(mistake => mistake.rule === rule && mistake.to.group === to.group)
+    .filter(({ item }) => isMove || withoutSubresource(item) === withoutSubresource(cause.item))
+  const changes = isMove ? roleGroupMoveFixes(cause, items, version)[0]?.changes : items.map(renameItem)
+  if (!changes) return undefined
+  const written = items.map(({ item }) => item)
+  const meant = items.map(item => item.to.resource)
+  const action = isMove
+    ? `Use ${apiGroupInWords(to.group)} for ${quotedAnd(meant)}`
+    : `Change ${quotedAnd(written)} to ${quotedAnd(meant)}`
+  return {
+    role,
+    title: `${action} in ${role.title}`,
+    changes,
+    dead: withResources(rule, rule.apiGroups, written),
+    granted: withResources(rule, [to.group], meant),
+  }
+}
+
+const renameItem = ({ rule, index, to }: MistakenItem): Change => ({
+  op: 'set',
+  path: [...rule.path, 'resources', index],
+  value: to.resource,
+})
+
+const withResources = (rule: PolicyRule, apiGroups: readonly string[], resources: string[]): GrantedRule => ({
+  apiGroups: [...apiGroups],
+  resources,
+  ...(rule.resourceNames.length > 0 && { resourceNames: [...rule.resourceNames] }),
+  verbs: [...rule.verbs],
+})

@@ -1,0 +1,68 @@
+/** Corrects a binding that was copied from another one, and still has its roleRef. */
+
+import type { GrantedRule } from '../../../api/request.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import type { Change } from '../../../yaml/change.ts'
+import type { Remedy } from '../../remedy.ts'
+import { findUnboundRoles } from '../evaluate/decide.ts'
+import type { IndexedBinding, IndexedRole, PolicyRule } from '../model.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import type { DescribeGrant, Grantee } from './grantee.ts'
+
+const RECREATE =
+  'The binding must be recreated, because roleRef cannot be changed. Delete it before you apply the edit, or use "kubectl auth reconcile".'
+
+/** The binding must be named after an unbound role that allows the request. It repeats another binding, so nothing is lost. */
+export function buildRoleRefRemedies(
+  permission: RequestAttributes,
+  { user, index }: Grantee,
+  describe: DescribeGrant,
+): Remedy[] {
+  const bindings = index
+    .boundUser(user)
+    .map(({ binding }) => binding)
+    .filter(({ namespace }) => ['', permission.namespace].includes(namespace))
+  const copies = bindings.filter(binding => bindings.some(otherBinding => repeats(binding, otherBinding, index)))
+  if (copies.length === 0) return []
+  return findUnboundRoles(permission, index, false).flatMap(({ role }) =>
+    copies
+      .filter(binding => isNamedAfter(binding, role))
+      .map(binding => ({
+        title: `Change the roleRef of ${binding.title} to ${role.title}`,
+        edits: [{ object: binding.object, changes: changeRoleRef(binding, role) }],
+        correction: { mayClose: () => false },
+        advice: RECREATE,
+        ...describe(
+          index.rulesOf(role).map(({ rule }) => listsOf(rule)),
+          binding.namespace,
+        ),
+      })),
+  )
+}
+
+const listsOf = ({ apiGroups, resources, resourceNames, nonResourceURLs, verbs }: PolicyRule): GrantedRule => ({
+  apiGroups: [...apiGroups],
+  resources: [...resources],
+  resourceNames: [...resourceNames],
+  nonResourceURLs: [...nonResourceURLs],
+  verbs: [...verbs],
+})
+
+const repeats = (binding: IndexedBinding, otherBinding: IndexedBinding, index: RbacIndex): boolean =>
+  binding.title !== otherBinding.title &&
+  binding.namespace === otherBinding.namespace &&
+  index.roleOf(binding).title === index.roleOf(otherBinding).title &&
+  subjectsKey(binding) === subjectsKey(otherBinding)
+
+const subjectsKey = ({ model }: IndexedBinding): string =>
+  JSON.stringify(model.subjects.map(({ kind, namespace, name }) => [kind, namespace, name]).sort())
+
+const isNamedAfter = ({ model, namespace }: IndexedBinding, role: IndexedRole): boolean =>
+  ['', namespace].includes(role.namespace) && model.metadata.name.includes(role.model.metadata.name)
+
+function changeRoleRef({ model }: IndexedBinding, role: IndexedRole): Change[] {
+  const meant = { kind: role.model.kind, name: role.model.metadata.name }
+  return (['kind', 'name'] as const)
+    .filter(key => model.roleRef[key] !== meant[key])
+    .map(key => ({ op: 'set', path: [...model.path, 'roleRef', key], value: meant[key] }))
+}

@@ -1,0 +1,51 @@
+/** Finds the entries of a role that are nearly the plural of a custom resource, such as "batchs" for "batches". */
+
+import type { Definition } from '../../../cluster/read-definition.ts'
+import { editDistance } from '../../../kubernetes/nearest.ts'
+import { findResourceFault } from '../../../kubernetes/resource-fault.ts'
+import type { GroupResource } from '../../../kubernetes/resource-table.ts'
+import { findResourceInGroup, isBuiltInGroup } from '../../../kubernetes/resources.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { withoutSubresource } from '../../access-lists/access-lists.ts'
+import type { CheckContext } from '../../context.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import { listResourceRules, type RuleOfRole } from './resource-rules.ts'
+
+/** An item of a rule's `resources`, and the resource that its author meant. */
+export interface MistakenItem extends RuleOfRole {
+  index: number
+  item: string
+  to: GroupResource
+}
+
+const MAX_DISTANCE = 2
+
+/** A role that also names the right plural is skipped: its other entry is a leftover, or a resource without a CRD here. */
+export function findNearPlurals(target: RbacContext): MistakenItem[] {
+  const rules = listResourceRules(target)
+  const isNamed = ({ group, resource }: Definition) =>
+    rules.some(({ rule }) => rule.apiGroups.includes(group) && rule.resources.includes(resource))
+  return rules.flatMap(({ role, rule }) =>
+    rule.resources.flatMap((item, index) => {
+      const definition = findNearDefinition(item, rule.apiGroups, target.context)
+      if (!definition || isNamed(definition)) return []
+      const resource = definition.resource + item.slice(withoutSubresource(item).length)
+      return { role, rule, index, item, to: { group: definition.group, resource } }
+    }),
+  )
+}
+
+function findNearDefinition(item: string, groups: readonly string[], context: CheckContext): Definition | undefined {
+  const name = withoutSubresource(item)
+  if (groups.every(isBuiltInGroup) || name.includes('*') || hasPlaceholder(name)) return undefined
+  const definitions = (context.listDefinitions?.() ?? []).filter(({ group }) => groups.includes(group))
+  const isKnown =
+    definitions.some(({ resource }) => resource === name) || groups.some(group => findResourceInGroup(group, name))
+  if (isKnown) return undefined
+  const distanceTo = ({ resource }: Definition) => editDistance(name, resource, MAX_DISTANCE) ?? Infinity
+  const [nearest] = definitions
+    .filter(definition => distanceTo(definition) <= MAX_DISTANCE && !hasPlaceholder(definition.resource))
+    .sort((a, b) => distanceTo(a) - distanceTo(b))
+  // Another check reports the faults in well-known groups.
+  return nearest && !findResourceFault(nearest.group, item, context.version) ? nearest : undefined
+}

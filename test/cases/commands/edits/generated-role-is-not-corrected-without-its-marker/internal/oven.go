@@ -1,0 +1,5 @@
+package internal
+
+// +kubebuilder:rbac:groups="",resources=configmap,verbs=get;list;watch
+
+func Reconcile() {}
