@@ -89,7 +89,7 @@ export function replaceLogFileMountFixes(server: ApiServer, file: Mount, folder:
   if (!server.mounts.some(mount => isExactMountPath(folder.path, mount)))
     return mountFromNodeFixes(server, folder, file.mountPath)
   const changes = file.remove()
-  return changes.length === 0 ? [] : [{ title: `Remove the mount of ${file.mountPath}`, changes }]
+  return changes.length === 0 ? [] : [{ title: `Remove the mount of ${file.mountPath}`, preferred: true, changes }]
 }
 
 /** Gives a flag another value. There is no fix if the value is a word of its own. */
