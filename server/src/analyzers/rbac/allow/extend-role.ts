@@ -42,15 +42,9 @@ function findSortedPosition(role: IndexedRole, rule: GrantedRule): number | unde
   return hasGeneratorLayout(role) ? role.model.rules.filter(existing => sortKey(existing) <= key).length : undefined
 }
 
-/**
- * Whether the rules and their lists are sorted, as controller-gen writes them. A template does not count, because a sorted
- * position could be inside an unrelated condition.
- */
-const hasGeneratorLayout = ({ model: { rules }, object }: IndexedRole): boolean =>
-  !object.rendered &&
-  rules.length > 1 &&
-  isSorted(rules.map(sortKey)) &&
-  rules.every(rule => LISTS.every(list => isSorted(rule[list])))
+/** Whether the rules and their lists are sorted, as controller-gen writes them. */
+const hasGeneratorLayout = ({ model: { rules } }: IndexedRole): boolean =>
+  rules.length > 1 && isSorted(rules.map(sortKey)) && rules.every(rule => LISTS.every(list => isSorted(rule[list])))
 
 const isSorted = (items: readonly string[]): boolean => items.every((item, i) => (items[i - 1] ?? '') <= item)
 

@@ -87,10 +87,10 @@ const nearPlural = defineCheck<RbacContext>()({
   },
 })
 
-/** Whether a role is in a chart, bound or aggregated. Other roles are often unused scaffolding. */
+/** Whether a role is bound or aggregated. Other roles are often unused scaffolding. */
 function isInstalled({ object, model, context }: RbacContext): boolean {
   if (!isRoleModel(model)) return false
-  if (object.rendered || findAggregationTarget(model) !== undefined) return true
+  if (findAggregationTarget(model) !== undefined) return true
   const index = getDeployedRbacIndex(object, context)
   const isCollected = index.roles.some(role => index.rulesOf(role).some(({ from }) => from?.model === model))
   return isCollected || index.bindingsOf(toLocatedObject(object, model)).length > 0
