@@ -319,7 +319,8 @@ function toReport(
     kubernetesVersion: [...new Set(versions)].join(', ') || (given.kubernetesVersion ?? formatMinor(NEWEST)),
     problems,
     texts: new Map([...configs, ...texts, ...led].map(({ uri, text }) => [uri, text])),
-    files: files.map(({ uri }) => uri),
+    // A prefilter decides which Go files are kept, so only those with a problem are counted.
+    files: files.map(({ uri }) => uri).filter(uri => !isGoFile(uri) || problems.some(problem => problem.uri === uri)),
     writable: new Set(files.filter(({ writable }) => writable).map(({ uri }) => uri)),
     notUtf8: new Set(files.filter(({ path, writable }) => path !== undefined && !writable).map(({ uri }) => uri)),
     documents: () =>
