@@ -101,7 +101,7 @@ test('A client that provides settings is asked for notifications of changes', as
         {
           watchers: [
             { globPattern: MANIFESTS_GLOB },
-            { globPattern: '**/*.go' },
+            { globPattern: '**/{*.go,go.mod}' },
             { globPattern: '**/*', kind: WatchKind.Delete },
           ],
         },

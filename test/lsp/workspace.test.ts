@@ -309,7 +309,7 @@ test('Manifests and configurations are watched', async () => {
   assert.deepEqual(watch?.registerOptions, {
     watchers: [
       { globPattern: MANIFESTS_GLOB },
-      { globPattern: '**/*.go' },
+      { globPattern: '**/{*.go,go.mod}' },
       { globPattern: '**/*', kind: WatchKind.Delete },
     ],
   })

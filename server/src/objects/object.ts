@@ -140,3 +140,13 @@ export const isSameObject = (a: KubernetesObject, b: KubernetesObject): boolean 
 
 const isSamePath = (a: KubernetesObject['path'], b: KubernetesObject['path']): boolean =>
   a.length === b.length && a.every((step, i) => step === b[i])
+
+export const isTemplateOutput = ({ rendered }: KubernetesObject): boolean => rendered !== undefined
+
+/** Whether a value of an object is written in its own file as it is, and is not printed by template code. */
+export function isWrittenLiterally({ rendered, uri, document }: KubernetesObject, value: Span): boolean {
+  const source = rendered?.sourceOf(value)
+  if (!source) return true
+  const written = source.object.document.text.slice(source.span.start, source.span.end)
+  return source.object.uri === uri && written !== '' && written === document.text.slice(value.start, value.end)
+}

@@ -49,7 +49,7 @@ describe('A pod that a Cilium policy isolates', () => {
       'ops/job 8080',
       [{ toEndpoints: [{ matchLabels: { [NAMESPACE]: 'ops', app: 'job' } }], ...onPorts(8080) }, DNS_RULE],
     ],
-    ['ops/unseen 8080', [{ toEndpoints: [{ matchLabels: { [NAMESPACE]: 'ops' } }], ...onPorts(8080) }]],
+    ['ops/unseen 8080', [{ toEndpoints: [{ matchLabels: { [NAMESPACE]: 'ops' } }], ...onPorts(8080) }, DNS_RULE]],
     ['192.0.2.1 443', [{ toCIDR: ['192.0.2.1/32'], ...onPorts(443) }]],
     ['ops/agent 8080', [{ toEntities: ['host', 'remote-node'], ...onPorts(8080) }]],
     ['kube-apiserver 8443', [{ toEntities: ['kube-apiserver'], ...onPorts(8443) }]],

@@ -20,7 +20,8 @@ function fixed(files: Files): Files {
 const MARKER = '// +kubebuilder:rbac:'
 const PODS = `${MARKER}groups="",resources=pods,verbs=get;list`
 const JOBS = `${MARKER}groups=batch,resources=jobs,verbs=get;list;create`
-const go = (...lines: string[]) => `package controller\n\n${lines.join('\n')}\n\nfunc Reconcile() {}\n`
+const go = (...lines: string[]) =>
+  `package controller\n\n${lines.join('\n')}\n\nfunc Reconcile() {}\n\n//go:generate controller-gen rbac:roleName=manager\n`
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const rule = (group: string, resource: string, verbs: string) =>

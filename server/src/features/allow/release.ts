@@ -107,3 +107,11 @@ export function namesRelease(items: readonly Json[], installed: InstalledChart):
   )
   return JSON.stringify(withExpressions) !== JSON.stringify(items)
 }
+
+/** Removes the labels with the release's name from selectors, so that items for the chart's own values work for every release. */
+export const withoutReleaseLabels = (item: Json, installed: InstalledChart): Json =>
+  mapStrings(item, (text, keys) => {
+    const key = String(keys.at(-1))
+    const isPodLabel = keys.at(-3) === 'podSelector' && keys.at(-2) === 'matchLabels'
+    return isPodLabel && withRelease(text, key, installed, '') !== text ? undefined : text
+  })

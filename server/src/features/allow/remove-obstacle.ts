@@ -85,10 +85,23 @@ function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<Ver
     const verified = yield* verifyPlaces(proposal, byTitle, removal)
     if (!verified) continue
     const isTooWide = opensTooMuch(verified, proposal, ofObjects, denial)
-    byTitle.set(proposal.remedy.title, isTooWide ? { ...verified, preference: 'unusual' } : verified)
+    const preference = isTooWide ? 'unusual' : verified.preference
+    const misfits = verified.misfits + Number(belongsInTemplate(proposal, ofObjects, denial))
+    byTitle.set(proposal.remedy.title, { ...verified, preference, misfits })
   }
   return [...byTitle.values()]
 }
+
+/** A connection between a chart's own pods only goes into a list of its values if the policy's template cannot take the rule. */
+const belongsInTemplate = (
+  { preference, ofObject }: Proposal & ValuesRemedy,
+  ofObjects: EditsByTitle,
+  { obstacle }: Denial,
+): boolean =>
+  obstacle.sides !== undefined &&
+  preference === 'list for users' &&
+  ofObject !== undefined &&
+  ofObjects.has(ofObject.title)
 
 /**
  * Compares a list with the same edit of the object, and a switch with the best edit of an object that exists. If there is

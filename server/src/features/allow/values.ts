@@ -16,7 +16,7 @@ import {
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import type { FileEdit } from './file-edit.ts'
-import { namesRelease } from './release.ts'
+import { namesRelease, withoutReleaseLabels } from './release.ts'
 import { findValuesPlace, writeValues } from './user-values.ts'
 
 /** A remedy that is written as values. */
@@ -76,7 +76,8 @@ function* editsForChart(
   )
   for (const remedy of remedies) {
     const isNewObject = remedy.edits.some(edit => 'values' in edit)
-    for (const items of listItemsToSupply(installed, remedy)) {
+    for (const exactItems of listItemsToSupply(installed, remedy)) {
+      const items = place.isDefault ? exactItems.map(item => withoutReleaseLabels(item, installed)) : exactItems
       if (place.isDefault && namesRelease(items, installed)) continue
       for (const values of yield* listsFor(search, items, isNewObject ? switches : [])) {
         const title = `${remedy.title} with ${listAnd(values.map(formatPath))} in ${where}`

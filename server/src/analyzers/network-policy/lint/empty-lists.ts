@@ -1,4 +1,4 @@
-import { hasUnknownChanges, type KubernetesObject } from '../../../objects/object.ts'
+import { hasUnknownChanges, isWrittenLiterally, type KubernetesObject } from '../../../objects/object.ts'
 import { isUnsetNode } from '../../../objects/struct-reader.ts'
 import { deref, fieldOf, fieldsOf } from '../../../yaml/fields.ts'
 import { valueBelow } from '../../../yaml/template/written.ts'
@@ -52,15 +52,13 @@ export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyM
   return emptyKeysByRule
 }
 
-/** Whether a rule has a literal "to: []" and only DNS ports, which is a common way to allow any resolver. */
+/** Whether a rule has a literal "to: []" or "to:", and only DNS ports, which is a common way to allow any resolver. */
 function allowsAnyResolver({ path, ports }: NetworkPolicyRule, object: KubernetesObject): boolean {
   if (ports.length === 0 || !ports.every(isOnlyForDns)) return false
-  const list = valueBelow(object.root, [...path.slice(object.path.length), 'to'])
-  if (list?.type !== 'sequence' || list.items.length > 0) return false
-  if (!object.rendered) return true
+  const list = deref(valueBelow(object.root, [...path.slice(object.path.length), 'to']))
+  const isEmpty = list?.type === 'sequence' ? list.items.length === 0 : list !== undefined && isUnsetNode(list)
   // A template that prints an empty value has the same output, but its author expected destinations.
-  const { object: source, span } = object.rendered.sourceOf(list)
-  return source.uri === object.uri && source.document.text.slice(span.start, span.end) === '[]'
+  return list !== undefined && isEmpty && isWrittenLiterally(object, list)
 }
 
 const isOnlyForDns = (port: PolicyPort): boolean =>

@@ -1,6 +1,7 @@
 /** The changes that add permissions to a role. */
 
 import type { GrantedRule } from '../../../api/request.ts'
+import { isTemplateOutput } from '../../../objects/object.ts'
 import type { Change } from '../../../yaml/change.ts'
 import { type IndexedRole, type PolicyRule, type RuleList, toPolicyRule } from '../model.ts'
 import { rulesOnGroup, rulesOnResource } from './grantee.ts'
@@ -42,9 +43,12 @@ function findSortedPosition(role: IndexedRole, rule: GrantedRule): number | unde
   return hasGeneratorLayout(role) ? role.model.rules.filter(existing => sortKey(existing) <= key).length : undefined
 }
 
-/** Whether the rules and their lists are sorted, as controller-gen writes them. */
-const hasGeneratorLayout = ({ model: { rules } }: IndexedRole): boolean =>
-  rules.length > 1 && isSorted(rules.map(sortKey)) && rules.every(rule => LISTS.every(list => isSorted(rule[list])))
+/** Whether the rules and their lists are sorted, as controller-gen writes them. In a template, the position also decides the conditions. */
+const hasGeneratorLayout = ({ object, model: { rules } }: IndexedRole): boolean =>
+  !isTemplateOutput(object) &&
+  rules.length > 1 &&
+  isSorted(rules.map(sortKey)) &&
+  rules.every(rule => LISTS.every(list => isSorted(rule[list])))
 
 const isSorted = (items: readonly string[]): boolean => items.every((item, i) => (items[i - 1] ?? '') <= item)
 

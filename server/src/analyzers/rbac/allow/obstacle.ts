@@ -35,7 +35,7 @@ import { findMissingPermissions } from './needed.ts'
 import { buildNewRoleRemedy } from './new-role.ts'
 import { adviseToLimitProgram, assignRulesToRoles, type Need } from './program.ts'
 import { findSidecarNeeds, type SidecarNeeds } from './sidecar-needs.ts'
-import { findRuleCorrections, type RuleCorrection } from './wrong-resource.ts'
+import { findResourceCorrections, type RuleCorrection } from './wrong-resource.ts'
 import { buildRoleRefRemedies } from './wrong-role.ts'
 import { buildSubjectRemedies } from './wrong-subject.ts'
 
@@ -70,7 +70,7 @@ export function findPermissionObstacle(
   const grant = createGrant(grantee, context)
   const advice = adviseToLimitProgram(first.permission, grantee)
   const sidecarNeeds = findSidecarNeeds(needs, grantee, context)
-  const corrections = findRuleCorrections(
+  const corrections = findResourceCorrections(
     needs.map(({ permission }) => permission),
     grantee,
     context,

@@ -34,7 +34,7 @@ export interface RuleCorrection {
 }
 
 /** Returns at most one correction for each rule, and none unless together they grant all the permissions. */
-export function findRuleCorrections(
+export function findResourceCorrections(
   permissions: readonly RequestAttributes[],
   grantee: Grantee,
   context: CheckContext,

@@ -18,7 +18,8 @@ export interface MistakenItem extends RuleOfRole {
   to: GroupResource
 }
 
-const MAX_DISTANCE = 2
+/** A plural counts as near if it is one or two letters away. */
+const NEAR = 2
 
 /** A role that also names the right plural is skipped: its other entry is a leftover, or a resource without a CRD here. */
 export function findNearPlurals(target: RbacContext): MistakenItem[] {
@@ -42,9 +43,9 @@ function findNearDefinition(item: string, groups: readonly string[], context: Ch
   const isKnown =
     definitions.some(({ resource }) => resource === name) || groups.some(group => findResourceInGroup(group, name))
   if (isKnown) return undefined
-  const distanceTo = ({ resource }: Definition) => editDistance(name, resource, MAX_DISTANCE) ?? Infinity
+  const distanceTo = ({ resource }: Definition) => editDistance(name, resource, NEAR) ?? Infinity
   const [nearest] = definitions
-    .filter(definition => distanceTo(definition) <= MAX_DISTANCE && !hasPlaceholder(definition.resource))
+    .filter(definition => distanceTo(definition) <= NEAR && !hasPlaceholder(definition.resource))
     .sort((a, b) => distanceTo(a) - distanceTo(b))
   // Another check reports the faults in well-known groups.
   return nearest && !findResourceFault(nearest.group, item, context.version) ? nearest : undefined
