@@ -77,6 +77,7 @@ describe('in a chart', () => {
     const [printed] = editsFor('10.1.2.3')
     assert.match(printed?.objects ?? '', /10\.1\.2\.3/)
     assert.match(editsFor('ops/(app=probe)')[0]?.objects ?? '', /app: probe/)
+    assert.equal(editsFor('kube-apiserver')[0]?.files.length, 1)
     assert.deepEqual(
       editsFor('web')
         .slice(0, 1)

@@ -34,7 +34,9 @@ export function addsCallerToChart(remedy: Remedy, { sides = [] }: Obstacle, snap
     // An application of these files is the chart's one installation.
     if (!installed || installed.inlineValues || hasPeerInChart(ingress, installed)) return false
     if (ingress.subject && !isFromChart(ingress.subject, installed)) return false
-    return ingress.peer.type === 'address' || !objects.some(object => hasNamespaceSelector(object, snapshot))
+    return ingress.peer.type === 'address'
+      ? ingress.peer.hasIp
+      : !objects.some(object => hasNamespaceSelector(object, snapshot))
   })
 }
 

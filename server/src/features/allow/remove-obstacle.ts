@@ -92,16 +92,15 @@ function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<Ver
   return [...byTitle.values()]
 }
 
-/** A connection between a chart's own pods only goes into a list of its values if the policy's template cannot take the rule. */
-const belongsInTemplate = (
-  { preference, ofObject }: Proposal & ValuesRemedy,
-  ofObjects: EditsByTitle,
-  { obstacle }: Denial,
-): boolean =>
-  obstacle.sides !== undefined &&
-  preference === 'list for users' &&
-  ofObject !== undefined &&
-  ofObjects.has(ofObject.title)
+/**
+ * A connection between a chart's own pods only goes into a list of further rules if the policy's template cannot take it. A list
+ * of peers for the port is the place that the chart's author has made for it.
+ */
+function belongsInTemplate(proposal: Proposal & ValuesRemedy, ofObjects: EditsByTitle, { obstacle }: Denial): boolean {
+  const { preference, ofObject, isPeerList } = proposal
+  if (!obstacle.sides || preference !== 'list for users' || isPeerList) return false
+  return ofObject !== undefined && ofObjects.has(ofObject.title)
+}
 
 /**
  * Compares a list with the same edit of the object, and a switch with the best edit of an object that exists. If there is

@@ -28,6 +28,8 @@ export interface ValuesRemedy {
   /** The values are the chart's own, and not those of one of its users. */
   isDefault: boolean
   installed: InstalledChart
+  /** The list has the peers of a rule that the template already has for the port. */
+  isPeerList?: boolean
 }
 
 /** Finds the values that may remove an obstacle. `kinds` are those of the objects that decide. */
@@ -78,10 +80,11 @@ function* editsForChart(
     const isNewObject = remedy.edits.some(edit => 'values' in edit)
     for (const exactItems of listItemsToSupply(installed, remedy)) {
       const items = place.isDefault ? exactItems.map(item => withoutReleaseLabels(item, installed)) : exactItems
+      const isPeerList = remedy.edits.some(edit => 'object' in edit && edit.addedPeers === exactItems)
       if (place.isDefault && namesRelease(items, installed)) continue
       for (const values of yield* listsFor(search, items, isNewObject ? switches : [])) {
         const title = `${remedy.title} with ${listAnd(values.map(formatPath))} in ${where}`
-        inValues.push(toValuesRemedy({ ...remedy, title }, values, remedy))
+        inValues.push({ ...toValuesRemedy({ ...remedy, title }, values, remedy), isPeerList })
       }
     }
   }

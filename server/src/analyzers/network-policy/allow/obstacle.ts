@@ -79,5 +79,8 @@ function findObstacle(
 const toObstacleSide = ({ side, subject, peer }: DenyingSide): ObstacleSide => ({
   side,
   subject: subject.workload?.object,
-  peer: peer.type === 'pod' ? { type: 'pod', workload: peer.workload?.object } : { type: 'address' },
+  peer:
+    peer.type === 'pod'
+      ? { type: 'pod', workload: peer.workload?.object }
+      : { type: 'address', hasIp: peer.ip !== undefined },
 })
