@@ -1,3 +1,4 @@
+import { toPrintableLine } from '../base/printable.ts'
 import { collectArguments, type Token, tokenize } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { createCompletionCommand, createHelpCommand, versionCommand } from './commands/about.ts'
@@ -102,7 +103,9 @@ function describeUnknownCommand(word: string, rest: readonly string[], cwd: stri
   const names = COMMANDS.map(({ name }) => name)
   const [guess, ...args] = guessCommand([word, ...rest], names, cwd) ?? []
   const command = findCommand(guess)
-  if (!command) return new CommandError(`unknown command ${word}. Commands: ${names.join(', ')}.`)
+  // A suggestion with control characters could not be printed as it has to be typed.
+  if (!command || toPrintableLine(word) !== word)
+    return new CommandError(`unknown command ${word}. Commands: ${names.join(', ')}.`)
   const corrected = findMistake(tokenizeFor(command, args), command)?.corrected ?? args
   return suggest(`"${word}" is not a command.`, command, corrected)
 }
