@@ -23,7 +23,11 @@ function splitAtLogin(text: string): { before: string; login: string; after: str
 }
 
 /** Tells whether a URL can be read both with a password and with an "@" in its path, such as "https://a:1/b@c". */
-export const hasAmbiguousLogin = (url: string): boolean => END_OF_HOST.test(splitAtLogin(url).login)
+export function hasAmbiguousLogin(url: string): boolean {
+  const { login } = splitAtLogin(url)
+  // If a login looks like a parameter, the host is hidden with it.
+  return END_OF_HOST.test(login) || hideParameters(login) !== login
+}
 
 /** Removes logins and tokens from an address or a message. "***" marks removed text that may be something else. */
 export function hideCredentials(text: string): string {
