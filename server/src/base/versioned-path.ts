@@ -1,6 +1,6 @@
 /** Paths with a version, such as "deploy/v1.2.0/rbac.yaml". Projects keep one copy of their manifests for each release. */
 
-/** "v2", "1.34", "1.2.0-rc1" or the range "1.20-1.24". A plain number, as in "cluster-2" or "01-rbac", is no version. */
+/** "v2", "1.34", "1.2.0-rc1" or the range "1.20-1.24". It does not match plain numbers, as in "cluster-2" or "01-rbac". */
 const VERSION = /(?:(?<![a-z\d])v\d+(?:\.\d+)*|\d+(?:\.\d+)+)(?:-v?\d+(?:\.\d+)+)?(?:-(?:alpha|beta|rc)\.?\d*)?/gi
 
 export interface VersionedPath {

@@ -9,7 +9,7 @@ import { createBranchFinder } from '../../yaml/template/branches.ts'
 import type { SourceFinding } from './object-findings.ts'
 import { findStartOffset, identifyLine } from './rendered-findings.ts'
 
-/** A template can merge a file with others, so the fields that this file lacks are no mistake. The merged object is checked. */
+/** A template can merge a file with others, so missing fields are not reported in the file itself. The merged object is checked. */
 export function isMissingInMergedFile(report: SourceFinding, file: SourceFile, { project }: Snapshot): boolean {
   const { analyzer, finding, object } = report
   if (!finding.apiServer || !analyzer.storage) return false

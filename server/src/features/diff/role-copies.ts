@@ -57,7 +57,7 @@ const listRules = (role: KubernetesObject) => indexRbac([role]).roles.flatMap(({
 
 const mayHaveRoleNamed = prefilter((file: SourceFile, name: string) => file.text().includes(name))
 
-/** The roles with the same kind and name in other manifests. The base or the patch of a role is no copy: one build reads both. */
+/** The roles with the same kind and name in other manifests. Files in the same build, such as bases and patches, are excluded. */
 function findCopies(role: DiffLocation, deployments: readonly Deployment[], { files }: Snapshot): KubernetesObject[] {
   const ownPath = resolvePath(role.uri)
   const builds = deployments.filter(({ source, files }) => source !== 'files' && files.has(ownPath))
