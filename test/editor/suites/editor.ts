@@ -68,16 +68,20 @@ export function rangeOf(document: TextDocument, text: string): Range {
   return new Range(document.positionAt(start), document.positionAt(start + text.length))
 }
 
-/** Code actions on the text's first occurrence, with their edits. */
+/** Waits for code actions on the text's first occurrence. VS Code cancels the request if the document changes meanwhile. */
 export async function actions(document: TextDocument, text: string, kind: CodeActionKind): Promise<CodeAction[]> {
-  const found = await commands.executeCommand<CodeAction[]>(
-    'vscode.executeCodeActionProvider',
-    document.uri,
-    rangeOf(document, text),
-    kind.value,
-    50,
-  )
-  return found.filter(({ kind: own }) => own && kind.contains(own))
+  return await eventually(async () => {
+    const all = await commands.executeCommand<CodeAction[]>(
+      'vscode.executeCodeActionProvider',
+      document.uri,
+      rangeOf(document, text),
+      kind.value,
+      50,
+    )
+    const matching = all.filter(action => action.kind && kind.contains(action.kind))
+    assert.ok(matching.length > 0)
+    return matching
+  })
 }
 
 /** Labels of what is offered at a place, words of the texts that are open left out. */

@@ -29,6 +29,9 @@ import {
   supported,
 } from './editor.ts'
 
+const UNMET_EXPECTATION =
+  '# expect: get pods => None\napiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived]\nrules:\n  - level: Metadata\n'
+
 describe('a policy that is opened', () => {
   it('has its problems reported, each on the words that it is about', async () => {
     assert.deepEqual(await reported(await open('mistakes.yaml')), [
@@ -64,7 +67,7 @@ describe('a policy that is opened', () => {
   it('is understood before it is saved anywhere', async () => {
     const content = new TextDecoder().decode(await workspace.fs.readFile(inFolder('mistakes.yaml')))
     const document = await workspace.openTextDocument({ language: 'yaml', content })
-    assert.equal((await reported(document)).length, 5)
+    await eventually(() => assert.equal(problems(document).length, 5))
   })
 
   it('is understood as JSON', async () => {
@@ -116,7 +119,7 @@ describe('quick fixes', () => {
     assert.equal(await applied(preferred[0] ?? { title: '' }, document), before.replace('verb:', 'verbs:'))
     await eventually(() => assert.ok(!problems(document).some(line => line.includes('unknown-field'))))
     await commands.executeCommand('undo')
-    assert.equal(document.getText(), before)
+    await eventually(() => assert.equal(document.getText(), before))
   })
 
   it('switch a rule off for a line', async () => {
@@ -134,24 +137,11 @@ describe('quick fixes', () => {
     await commands.executeCommand('undo')
   })
 
-  it('accept another answer than an expected one, or show why', async () => {
-    const content =
-      '# expect: get pods => None\napiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived]\nrules:\n  - level: Metadata\n'
-    const document = await workspace.openTextDocument({ language: 'yaml', content })
-    await window.showTextDocument(document)
-    assert.deepEqual(await reported(document), ['error expect/unmet None'])
-    const [log, accept, show] = await actions(document, 'None', CodeActionKind.QuickFix)
+  it('accept another answer than an expected one', async () => {
+    const { document, fixes } = await openUnmetExpectation()
+    const [log, accept] = fixes
     assert.equal(log?.title, 'Log this request at level None')
-    assert.equal(show?.title, 'Show why')
-    assert.ok(show.command)
-    await commands.executeCommand(show.command.command, ...(show.command.arguments ?? []))
-    await commands.executeCommand('whichrule.pinRequest')
-    await eventually(() => assert.match(document.getText(), /^# explain: get pods$/m))
-    // The answer has the focus, and "undo" is for the focused view.
-    await window.showTextDocument(document)
-    await commands.executeCommand('undo')
-    await commands.executeCommand('whichrule.dismiss')
-    assert.equal(await applied(accept ?? { title: '' }, document), content.replace('None', 'Metadata'))
+    assert.equal(await applied(accept ?? { title: '' }, document), UNMET_EXPECTATION.replace('None', 'Metadata'))
     await eventually(() => assert.deepEqual(problems(document), []))
   })
 
@@ -174,7 +164,7 @@ describe('quick fixes', () => {
       ]),
     )
     await commands.executeCommand('undo')
-    assert.equal(document.getText(), before)
+    await eventually(() => assert.equal(document.getText(), before))
   })
 })
 
@@ -231,7 +221,20 @@ describe('a policy that is written', () => {
   })
 })
 
+// The answer's webview takes the focus whenever it has loaded. "undo" goes to the focused view, so no test from here on uses it.
 describe('Explain', () => {
+  it('shows why an expectation is not met', async () => {
+    const { document, fixes } = await openUnmetExpectation()
+    const command = fixes.find(({ title }) => title === 'Show why')?.command
+    assert.ok(command)
+    await commands.executeCommand(command.command, ...(command.arguments ?? []))
+    await eventually(async () => {
+      await commands.executeCommand('whichrule.pinRequest')
+      assert.match(document.getText(), /^# explain: get pods$/m)
+    })
+    await commands.executeCommand('whichrule.dismiss')
+  })
+
   it('explains a request again, and pins it as a comment', async () => {
     const document = await open('policy.yaml')
     await reported(await open('mistakes.yaml'))
@@ -259,7 +262,6 @@ describe('Explain', () => {
     assert.equal(added.length, 1)
     assert.match(added[0] ?? '', /^# explain: \S+/)
     await commands.executeCommand('whichrule.dismiss')
-    await commands.executeCommand('undo')
   })
 })
 
@@ -313,7 +315,7 @@ describe('settings', () => {
     await settings.update('enable', false)
     await eventually(() => assert.deepEqual(problems(document), []))
     await settings.update('enable', undefined)
-    assert.equal((await reported(document)).length, 5)
+    await eventually(() => assert.equal(problems(document).length, 5))
   })
 })
 
@@ -322,10 +324,17 @@ describe('the server', () => {
     const document = await open('mistakes.yaml')
     await reported(document)
     await commands.executeCommand('whichrule.restartServer')
-    assert.equal((await reported(document)).length, 5)
+    await eventually(() => assert.equal(problems(document).length, 5))
     assert.match(await hoverText(document.uri, rangeOf(document, 'omitStages').start), /stage/)
   })
 })
+
+async function openUnmetExpectation() {
+  const document = await workspace.openTextDocument({ language: 'yaml', content: UNMET_EXPECTATION })
+  await window.showTextDocument(document)
+  assert.deepEqual(await reported(document), ['error expect/unmet None'])
+  return { document, fixes: await actions(document, 'None', CodeActionKind.QuickFix) }
+}
 
 async function completedWith(uri: Uri, position: Position, wanted: readonly string[]): Promise<void> {
   await eventually(async () => {

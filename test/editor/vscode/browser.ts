@@ -2,7 +2,7 @@ import { createWriteStream } from 'node:fs'
 import { format } from 'node:util'
 import { type Browser, chromium, type LaunchOptions, type Page } from 'playwright-core'
 import type { Installation } from './install/vscode.ts'
-import { isSuiteLine } from './suite/lines.ts'
+import { isFailedLine, isSuiteLine } from './suite/lines.ts'
 
 /** Headless Chromium that reaches nothing but this machine; a sandbox within a container is not to be had. */
 export const launchOptions = (installation: Pick<Installation, 'chromium'>): LaunchOptions => ({
@@ -41,11 +41,12 @@ export async function openPage(browser: Browser, log: string, { scale, ...viewpo
 }
 
 /**
- * Opens a workbench whose address names a suite, and waits for its end: 0, or what the suite failed with.
- * VS Code calls these two functions of its window, if they are there, with each console line and with the result.
- * Lines of the suite go to standard output; what else is on the console is in the page's log.
+ * Opens a workbench whose URL names a suite, and waits for the suite to end. Rejects with the failed tests, if there are any.
+ * VS Code reports console output and the exit status through the two `codeAutomation` functions of its window.
+ * The suite's lines go to standard output, and the rest of the console goes to the page's log.
  */
-export async function suiteResult(page: Page, url: string): Promise<number> {
+export async function runSuiteInPage(page: Page, url: string): Promise<void> {
+  const failures: string[] = []
   let timeout: NodeJS.Timeout | undefined
   const result = new Promise<number>((resolve, reject) => {
     timeout = setTimeout(() => reject(new Error('the suite did not end within 3 minutes')), 180_000)
@@ -54,10 +55,12 @@ export async function suiteResult(page: Page, url: string): Promise<number> {
   await page.exposeFunction('codeAutomationLog', (_type: string, args: unknown[]) => {
     const line = format(...args)
     if (isSuiteLine(line)) console.log(line)
+    if (isFailedLine(line)) failures.push(line)
   })
   try {
     await page.goto(url)
-    return await result
+    const status = await result
+    if (status !== 0) throw new Error([`the suite ended with status ${status}`, ...failures].join('\n'))
   } finally {
     clearTimeout(timeout)
   }

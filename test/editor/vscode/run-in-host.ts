@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import { runTests } from '@vscode/test-electron'
 import { quoteOnWindows } from '../../../scripts/install/executables.ts'
 import { remoteUri, workbenchUrl } from '../../../scripts/vscode/workbench-url.ts'
-import { launchBrowser, openPage, suiteResult } from './browser.ts'
+import { launchBrowser, openPage, runSuiteInPage } from './browser.ts'
 import type { Desktop, Editor } from './install/editor.ts'
 import type { Installation } from './install/vscode.ts'
 import { startServer } from './server.ts'
@@ -62,10 +62,9 @@ async function runInBrowser(installation: Installation, { open, data, logs }: Pl
   try {
     const browser = await launchBrowser(installation)
     const payload = Object.entries(paths).map(([name, path]) => [name, remoteUri(server, path)] as const)
-    const status = await openPage(browser, join(logs, 'workbench.log'))
-      .then(page => suiteResult(page, workbenchUrl(server, { folder: open, payload })))
+    await openPage(browser, join(logs, 'workbench.log'))
+      .then(page => runSuiteInPage(page, workbenchUrl(server, { folder: open, payload })))
       .finally(() => browser.close())
-    if (status !== 0) throw new Error(`the suite ended with status ${status}`)
   } finally {
     await server.stop()
   }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Version } from '../../../scripts/vscode/versions.ts'
-import { launchBrowser, openPage, suiteResult } from './browser.ts'
+import { launchBrowser, openPage, runSuiteInPage } from './browser.ts'
 import { installVsCode } from './install/vscode.ts'
 import { quietSettings } from './settings.ts'
 import { bundleSuite } from './suite/bundle.ts'
@@ -44,8 +44,7 @@ export async function runInWebHost({ version, extension, suite, folder }: WebHos
   const browser = await launchBrowser(installation)
   try {
     const page = await openPage(browser, `${logs}/workbench.log`)
-    const result = await suiteResult(page, `http://${server.authority}/`)
-    if (result !== 0) throw new Error(`the suite failed with ${result}`)
+    await runSuiteInPage(page, `http://${server.authority}/`)
   } catch (error) {
     throw new Error(`the suite failed in VS Code ${version} for the Web; logs in ${logs}`, { cause: error })
   } finally {

@@ -7,3 +7,4 @@ export const failedLine = (title: string, error: unknown): string =>
 export const pendingLine = (title: string): string => `  - ${title}`
 
 export const isSuiteLine = (line: string): boolean => MARK.test(line)
+export const isFailedLine = (line: string): boolean => line.startsWith('  ✖ ')
