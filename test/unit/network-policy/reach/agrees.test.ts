@@ -141,6 +141,23 @@ describe('every cell of the matrix says what explain says', () => {
     assert(selectors > 0)
   })
 
+  it('if Cilium selects by the service account, which is unknown for pods that only a selector describes', () => {
+    const text = `
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: db, namespace: shop}
+spec: {podSelector: {matchLabels: {app: db}}}
+---
+apiVersion: cilium.io/v2
+kind: CiliumNetworkPolicy
+metadata: {name: no-egress, namespace: shop}
+spec:
+  endpointSelector: {matchLabels: {io.cilium.k8s.policy.serviceaccount: default}}
+  egressDeny: [{toEntities: [all]}]
+`
+    assertFollows([{ uri: 'a.yaml', text }])
+  })
+
   it.each(Object.entries(OTHER_KINDS))('with policies of %s', (_, others) =>
     fc.assert(
       fc.property(workloads, policies, others, (pods, rules, more) => {

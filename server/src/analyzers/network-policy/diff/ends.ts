@@ -11,7 +11,7 @@ import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { findPodDistinctions } from '../reach/distinctions.ts'
 import { formatUniqueWorkloadTitles, listReachEndpoints, OTHER_POD } from '../reach/endpoints.ts'
-import { classifyPods } from '../reach/pod-classes.ts'
+import { classifyPods, withUnselectedAccount } from '../reach/pod-classes.ts'
 import { createUnseenPods, type UnseenPod } from './unseen-pods.ts'
 
 export interface NetworkVersion {
@@ -49,7 +49,7 @@ export function buildEndClasses(versions: Versions<NetworkVersion>, asked: reado
   })
   const unseen = unseenIn(versions, [...workloads.before.values(), ...workloads.after.values()]).map(standIn => ({
     member: { ...standIn, title: standIn.pod.title } as Member,
-    ...mapVersions(version => inCluster(standIn.pod, versions[version].cluster)),
+    ...mapVersions(version => inCluster(withUnselectedAccount(standIn.pod), versions[version].cluster)),
   }))
   const podVersions = [...paired, ...unseen]
   const pods = mapVersions(version => podVersions.map(versionedPod => versionedPod[version]))

@@ -31,7 +31,10 @@ export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyI
       .sort()
   return {
     key(pod) {
-      const { namespace, ports, portsKnown, podIPs, hostNetwork, incomplete, workload, openKeys = [] } = pod
+      const { namespace, ports, portsKnown, podIPs, hostNetwork, incomplete, workload } = pod
+      const openKeys = [pod, ...(index.isCilium ? [withCiliumLabels(pod)] : [])].flatMap(
+        labeled => labeled.openKeys ?? [],
+      )
       const named = ports.flatMap(({ name, port, protocol }) => (names.has(name) ? [name, port, protocol] : []))
       // A condition names its pod.
       const isNode = hostNetwork && index.ofOtherKinds.length > 0

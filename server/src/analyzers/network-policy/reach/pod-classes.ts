@@ -14,6 +14,12 @@ export interface PodClass {
   subject: PodEndpoint
 }
 
+/** Gives a sample pod a service account that no Cilium selector names, unless the pod was created from such a selector. */
+export const withUnselectedAccount = (pod: PodEndpoint): PodEndpoint => ({
+  ...pod,
+  labels: new Map([[ACCOUNT_KEY, ''], ...pod.labels]),
+})
+
 /**
  * The class of each pod, in the order of `pods`. A pod that no file shows, and a namespace whose name is unknown, count with
  * the labels that are known. Otherwise nearly every connection would depend on them.
@@ -21,10 +27,8 @@ export interface PodClass {
 export function classifyPods(pods: readonly PodEndpoint[], distinctions: Distinctions): PodClass[] {
   const known = new Map<string, PodClass>()
   return pods.map(({ type, ...given }) => {
-    // A pod that no file shows has no service account that a selector names, unless it was made up for one.
-    const labels = given.workload ? given.labels : new Map([[ACCOUNT_KEY, ''], ...given.labels])
     // If a literal begins with a spread, V8 gives each object a shape of its own, and these are read millions of times.
-    const pod = { type, ...given, labels, podName: undefined, hostIPs: [], unknown: false, isNamespaceUnknown: false }
+    const pod = { type, ...given, podName: undefined, hostIPs: [], unknown: false, isNamespaceUnknown: false }
     const subject = given.unknown ? { ...pod, openKeys: distinctions.openKeys({ type, ...given }) } : pod
     return getOrAdd(known, distinctions.key(subject), { number: known.size, pod, subject })
   })

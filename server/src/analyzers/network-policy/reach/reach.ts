@@ -13,7 +13,7 @@ import { findPodDistinctions } from './distinctions.ts'
 import { OTHER_POD } from './endpoints.ts'
 import { listReachMembers, type ReachMember } from './members.ts'
 import { evaluateClassPairs, type Pairs } from './pairs.ts'
-import { classifyPods, groupPodClasses, type PodClass } from './pod-classes.ts'
+import { classifyPods, groupPodClasses, type PodClass, withUnselectedAccount } from './pod-classes.ts'
 import { createSideTable } from './sides.ts'
 import { createUnseenPeerPods } from './unseen-peers.ts'
 import { createVerdictTable } from './verdicts.ts'
@@ -37,7 +37,7 @@ export function* computeNetworkReach(
   const dns = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
   const peers = yield* createUnseenPeerPods([...workloadPods, ...dns, OTHER_POD], selectorPods, index)
   const strangers = [...peers, ...dns, OTHER_POD]
-  const pods = [...members.map(({ pod }) => pod), ...strangers]
+  const pods = [...members.map(({ pod }) => pod), ...strangers.map(withUnselectedAccount)]
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
   const fitting = Math.min(wanted, Math.ceil(INPUT_LIMITS.reachPairs / podClasses.length))
   const [distinct, ownCount] = [[...new Set(podClasses)], new Set(podClasses.slice(0, fitting)).size]
