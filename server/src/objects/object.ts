@@ -113,6 +113,10 @@ export const hasUnknownChanges = ({ changedBy }: KubernetesObject): boolean => c
 export const isFinalObject = (object: KubernetesObject): boolean =>
   !canDifferFromText(object) && !hasUnknownChanges(object)
 
+/** Whether a patch has replaced the object's kind, as in an overlay that turns a Role into a ClusterRole. */
+export const hasPatchedKind = ({ patches = [] }: KubernetesObject): boolean =>
+  patches.some(({ path }) => path[0] === 'kind')
+
 /** The labels that each matchLabels of the object gets in addition to its text, also one that a fix adds. */
 export const labelsAddedToSelectors = (object: KubernetesObject): ReadonlyMap<string, string> =>
   new Map(listSelectorAdditions(object).flatMap(({ added }) => added))

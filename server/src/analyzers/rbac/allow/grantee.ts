@@ -3,6 +3,7 @@
 import type { PermissionChange } from '../../../api/diff.ts'
 import type { GrantedRule } from '../../../api/request.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
+import { hasPatchedKind } from '../../../objects/object.ts'
 import type { Remedy } from '../../remedy.ts'
 import { findAggregationTarget, isStoredDefault } from '../default-roles.ts'
 import { userOfAccountSubject } from '../defaults.ts'
@@ -82,7 +83,8 @@ export const rulesOnGroup = ({ rules }: AnyRole, { apiGroups = [] }: GrantedRule
 
 /**
  * The role that maintainers choose: the one with the most verbs on the resource. If none has it, one with the scope of the
- * error, and of those the one with the most rules.
+ * error, and of those the one with the most rules. The edit goes into the role's source, so a role that is written with that
+ * scope beats a role that only a patch gives it.
  */
 export function findBestRole(
   wanted: GrantedRule,
@@ -96,6 +98,7 @@ export function findBestRole(
       verbsIn(b, false) - verbsIn(a, false) ||
       verbsIn(b, true) - verbsIn(a, true) ||
       Number(hasScopeOfError(b, grantee)) - Number(hasScopeOfError(a, grantee)) ||
+      Number(hasPatchedKind(a.object)) - Number(hasPatchedKind(b.object)) ||
       b.model.rules.length - a.model.rules.length,
   )[0]
 }
