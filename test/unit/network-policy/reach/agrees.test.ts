@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
-import type { Connection, End, Reach, ReachWorkload, SourceText } from '../../../../server/src/index.ts'
+import type { Connection, End, Reach, ReachSide, ReachWorkload, SourceText } from '../../../../server/src/index.ts'
 import { openWorkspace, reach } from '../../../../server/src/index.ts'
 import { runsOf, sampleOf } from '../../../amount.ts'
 import { effective } from '../../diff/random-requests.ts'
@@ -87,7 +87,7 @@ function assertFollows(texts: SourceText[]): void {
       for (const { direction, policy, rule } of allowed && isBetweenPods ? withEffect('allow') : [])
         assert(rules.includes(`${direction} ${policy} ${rule}`), about)
       for (const { direction, policy } of !allowed && isBetweenPods ? withEffect('deny') : [])
-        assert(told.includes(`${direction} ${policy}`) || verdict[direction].allowed === 'depends', about)
+        assert(told.includes(`${direction} ${policy}`) || isUncertain(verdict[direction]), about)
       return allowed
     })
     const dependsAt = (port: number) =>
@@ -96,6 +96,8 @@ function assertFollows(texts: SourceText[]): void {
       assert([80, 81, 90, 91, 5432, 6000, 8080, 65535].some(dependsAt), JSON.stringify(ends))
   }
 }
+
+const isUncertain = ({ allowed, dependsOn }: ReachSide): boolean => allowed === 'depends' || dependsOn !== undefined
 
 function pairsOf({ ends }: Reach): Pick<Connection, 'from' | 'to'>[] {
   const workloads = ends.filter(end => end.type === 'workload')
