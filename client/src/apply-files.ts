@@ -35,11 +35,11 @@ const openIfExists = async (uri: string): Promise<TextDocument | undefined> =>
 function toWorkspaceEdit(files: readonly FileEdits[]): WorkspaceEdit {
   const edit = new WorkspaceEdit()
   for (const { uri, before, edits } of files) {
-    const target = Uri.parse(uri)
-    if (before === undefined) edit.createFile(target)
+    const fileUri = Uri.parse(uri)
+    if (before === undefined) edit.createFile(fileUri)
     for (const { range, newText } of edits) {
       const { start, end } = range
-      edit.replace(target, new Range(start.line, start.character, end.line, end.character), newText)
+      edit.replace(fileUri, new Range(start.line, start.character, end.line, end.character), newText)
     }
   }
   return edit

@@ -219,9 +219,9 @@ test.each([
 })
 
 test('The action replaces a link at the SARIF path, and does not write through it', () => {
-  for (const target of [PROGRAM, RUNNER_TEMP, `${RUNNER_TEMP}/missing`]) {
+  for (const linkTarget of [PROGRAM, RUNNER_TEMP, `${RUNNER_TEMP}/missing`]) {
     const runner = prepareRunner()
-    symlinkSync(target, runner.path('whichrule.sarif'))
+    symlinkSync(linkTarget, runner.path('whichrule.sarif'))
     assert.deepEqual(runner.run(COMMAND_STEPS, { sarif: 'whichrule.sarif' }).statuses, [1, 0])
     assert(lstatSync(runner.path('whichrule.sarif')).isFile())
     assert.equal(runner.read(PROGRAM), LAUNCHER)

@@ -27,7 +27,7 @@ async function answerWith(files: Files, links: Record<string, string> = {}, open
     'repo/chart/templates/rbac.yaml': TEMPLATE,
     ...files,
   })
-  for (const [name, target] of Object.entries(links)) symlinkSync(target, join(folder, name))
+  for (const [name, linkTarget] of Object.entries(links)) symlinkSync(linkTarget, join(folder, name))
   const root = pathToFileURL(join(folder, opened)).href
   const client = await startClient({ host: createNodeEnvironment(undefined), workspaceFolders: [root] })
   const uri = `${root}/chart/templates/rbac.yaml`

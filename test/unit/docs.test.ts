@@ -71,10 +71,10 @@ const pages = [
 
 for (const page of pages.filter(name => name.endsWith('.md'))) {
   test(`every link of ${page} leads somewhere`, () => {
-    const targets = [...read(page).matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, target = '']) => target)
-    const local = targets.filter(target => !/^[a-z]+:/.test(target))
+    const linkTargets = [...read(page).matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, linkTarget = '']) => linkTarget)
+    const local = linkTargets.filter(linkTarget => !/^[a-z]+:/.test(linkTarget))
     assert.deepEqual(
-      local.filter(target => !existsSync(join(root, dirname(page), target))),
+      local.filter(linkTarget => !existsSync(join(root, dirname(page), linkTarget))),
       [],
     )
   })

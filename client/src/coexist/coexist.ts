@@ -35,10 +35,10 @@ export function coexistWithYamlExtension(
   }
   const shownIfNotPulled = (uri: Uri, pushed: readonly Diagnostic[]): Diagnostic[] =>
     collections.get('pull')?.has(uri) ? [] : shown(uri, pushed)
-  const open = (target: DiagnosticCollection, source: Source): FilteredCollection =>
+  const open = (collection: DiagnosticCollection, source: Source): FilteredCollection =>
     source === 'pull'
-      ? createFilteredCollection(target, shown, uri => collections.get('push')?.filterAgain([uri]))
-      : createFilteredCollection(target, shownIfNotPulled, () => {})
+      ? createFilteredCollection(collection, shown, uri => collections.get('push')?.filterAgain([uri]))
+      : createFilteredCollection(collection, shownIfNotPulled, () => {})
   // VS Code has no event for an extension that becomes active, but one for its diagnostics.
   const lent = lendSchema(OTHER)
   context.subscriptions.push(

@@ -10,7 +10,7 @@ type Shown = (uri: Uri, diagnostics: readonly Diagnostic[]) => Diagnostic[]
 
 /** `onChanged` is called after the diagnostics of a file were set or deleted. */
 export function createFilteredCollection(
-  target: DiagnosticCollection,
+  collection: DiagnosticCollection,
   shown: Shown,
   onChanged: (uri: Uri) => void,
 ): FilteredCollection {
@@ -18,11 +18,11 @@ export function createFilteredCollection(
   const setOne = (uri: Uri, diagnostics: readonly Diagnostic[] | undefined): void => {
     if (diagnostics) diagnosticsByUri.set(String(uri), { uri, diagnostics })
     else diagnosticsByUri.delete(String(uri))
-    target.set(uri, diagnostics && shown(uri, diagnostics))
+    collection.set(uri, diagnostics && shown(uri, diagnostics))
     onChanged(uri)
   }
   return {
-    name: target.name,
+    name: collection.name,
     set(
       first: Uri | readonly (readonly [Uri, readonly Diagnostic[] | undefined])[],
       second?: readonly Diagnostic[],
@@ -33,23 +33,23 @@ export function createFilteredCollection(
     delete: uri => setOne(uri, undefined),
     clear() {
       diagnosticsByUri.clear()
-      target.clear()
+      collection.clear()
     },
     dispose() {
       diagnosticsByUri.clear()
-      target.dispose()
+      collection.dispose()
     },
-    forEach: (callback, thisArg) => target.forEach(callback, thisArg),
-    get: uri => target.get(uri),
+    forEach: (callback, thisArg) => collection.forEach(callback, thisArg),
+    get: uri => collection.get(uri),
     has: uri => diagnosticsByUri.has(String(uri)),
-    [Symbol.iterator]: () => target[Symbol.iterator](),
+    [Symbol.iterator]: () => collection[Symbol.iterator](),
     filterAgain(uris = Array.from(diagnosticsByUri.values(), ({ uri }) => uri)) {
       for (const uri of uris) {
         const known = diagnosticsByUri.get(String(uri))
         if (!known) continue
         const next = shown(uri, known.diagnostics)
         // set() triggers the event that leads here, so only differences are set.
-        if (next.length !== target.get(uri)?.length) target.set(uri, next)
+        if (next.length !== collection.get(uri)?.length) collection.set(uri, next)
       }
     },
   }

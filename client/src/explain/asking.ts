@@ -17,7 +17,7 @@ import { requestExplanation } from './session.ts'
 export type About = Omit<ExplainedRequest, 'request'> & { questions?: readonly Question[] }
 
 /** A code lens passes a URI and a position, a menu passes the editor's Uri, and the palette passes nothing. */
-export async function findExplainTargetAtCursor(
+export async function findObjectToExplain(
   server: Server,
   of: unknown,
   at?: Partial<Position>,

@@ -17,7 +17,7 @@ import { notify } from '../notifications.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
 import { completeSteps } from '../walkthrough/steps.ts'
-import { createRequestPrompt, findExplainTargetAtCursor } from './asking.ts'
+import { createRequestPrompt, findObjectToExplain } from './asking.ts'
 import type { FollowUp } from './content.ts'
 import { registerExplainDecorations } from './decorate.ts'
 import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
@@ -41,7 +41,7 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
   context.subscriptions.push(
     session.onDidChange(setContexts),
     registerCommand('whichrule.explain', async (of?: unknown, at?: Position, start?: unknown) => {
-      const about = await findExplainTargetAtCursor(server, of, at)
+      const about = await findObjectToExplain(server, of, at)
       if (about) await ask(about, typeof start === 'string' ? start : '')
     }),
     registerCommand('whichrule.followUp', async (followUp: FollowUp) => {
@@ -97,13 +97,13 @@ async function pin({ uri, request, kind, document }: Explained, server: Server):
   )
   // Comments are only answered in the documents of policies, roles and drivers.
   if (!object) return void notify('information', l10n.t('To pin this request, ask it in a policy, role or driver.'))
-  const target = await workspace.openTextDocument(Uri.parse(uri, true))
-  const line = target.lineAt(object.start.line)
+  const textDocument = await workspace.openTextDocument(Uri.parse(uri, true))
+  const line = textDocument.lineAt(object.start.line)
   const edit = new WorkspaceEdit()
   edit.insert(
-    target.uri,
+    textDocument.uri,
     line.range.start,
-    formatPinComment(request, line.text, target.eol === EndOfLine.CRLF ? '\r\n' : '\n'),
+    formatPinComment(request, line.text, textDocument.eol === EndOfLine.CRLF ? '\r\n' : '\n'),
   )
   await workspace.applyEdit(edit)
 }

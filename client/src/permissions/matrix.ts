@@ -30,8 +30,8 @@ export function renderPermissionMatrix(permissions: readonly Permission[]): stri
   return `<table class="matrix"><thead><tr><th scope="col">Resource</th>${heads}</tr></thead>${parts.join('')}</table>`
 }
 
-const titleOf = ({ shortTarget, permission: { onlyIn } }: Entry): string =>
-  shortTarget + (onlyIn ? ` (only in ${onlyIn.join(' and ')})` : '')
+const titleOf = ({ shortRequestTarget, permission: { onlyIn } }: Entry): string =>
+  shortRequestTarget + (onlyIn ? ` (only in ${onlyIn.join(' and ')})` : '')
 
 /** Dangerous rows come first. */
 const rankOf = (row: readonly Entry[]): number => (row.some(({ danger }) => danger) ? 0 : 1)
@@ -50,10 +50,10 @@ function rowHtml(title: string, row: readonly Entry[], columns: readonly string[
 function cellHtml(same: readonly Entry[]): string {
   const [first] = same
   if (!first) return ''
-  const { target, danger, permission } = first
+  const { requestTarget, danger, permission } = first
   const verb = first.verb === '*' ? 'all' : first.verb
   const label = [
-    `${first.verb === '*' ? 'every verb' : verb} on ${target} ${namespaceInWords(permission.namespace)}`,
+    `${first.verb === '*' ? 'every verb' : verb} on ${requestTarget} ${namespaceInWords(permission.namespace)}`,
     ...(danger ? [`Dangerous: can ${danger}`] : []),
     ...new Set(
       same.map(

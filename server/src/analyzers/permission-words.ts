@@ -44,12 +44,12 @@ export const joinVerbs = (verbs: readonly string[], style = SHORTENED): string =
   (verbs.length <= USUAL_VERBS ? COMPLETE : style).joinList(verbs, 'and')
 
 /** "pods and pods/log (core)", "every resource of group apps", "/metrics" */
-export function permissionTargetInWords(target: PermissionTarget, style = SHORTENED): string {
-  const { resourceNames, nonResourceURLs } = target
+export function permissionTargetInWords(permissionTarget: PermissionTarget, style = SHORTENED): string {
+  const { resourceNames, nonResourceURLs } = permissionTarget
   if (nonResourceURLs.includes('*')) return 'every non-resource URL'
   if (nonResourceURLs.length > 0) return joinUrlPatterns(nonResourceURLs, style)
   const names = resourceNames.length > 0 ? ` named ${style.joinList(resourceNames, 'or', nameInWords)}` : ''
-  return `${resourcesInWords(target, style)}${names}`
+  return `${resourcesInWords(permissionTarget, style)}${names}`
 }
 
 /** "/healthz and any URL that starts with /metrics/" */

@@ -13,15 +13,15 @@ export interface ObjectPlace {
 
 /** A place that names or selects other objects. */
 export interface Reference extends ObjectPlace {
-  leadsTo(target: KubernetesObject): boolean
+  leadsTo(referencedObject: KubernetesObject): boolean
 }
 
 /** The object whose name is at a path; [] if there is no name. If either has no namespace, they can be applied to the same. */
 export function referenceByName(object: KubernetesObject, path: Path, kind: string, namespace = ''): Reference[] {
   const node = deref(nodeAt(object.document.root, path))
   if (node?.type !== 'scalar' || node.text === '' || hasPlaceholder(node.text)) return []
-  const leadsTo = (target: KubernetesObject): boolean => {
-    const metadata = target.kind === kind ? createReader(target.root, []).struct('metadata') : undefined
+  const leadsTo = (referencedObject: KubernetesObject): boolean => {
+    const metadata = referencedObject.kind === kind ? createReader(referencedObject.root, []).struct('metadata') : undefined
     if (metadata?.text('name') !== node.text) return false
     const home = metadata.text('namespace')
     return (

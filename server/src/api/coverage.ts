@@ -80,7 +80,7 @@ export interface LogRule extends Recording, LogVolume {
 export interface LogSource extends LogVolume {
   verb: string
   /** "deployments.apps/status", or the path of a non-resource request. */
-  target: string
+  requestTarget: string
   /** A user, or system:nodes for all nodes. undefined: authentication failed. */
   user?: string
 }

@@ -55,9 +55,9 @@ export interface Permission extends PlaceInFile {
 export interface Action {
   verb: string
   /** "secrets (core) named db", "/metrics" */
-  target: string
+  requestTarget: string
   /** The same without the name of the core group: "secrets named db". */
-  shortTarget: string
+  shortRequestTarget: string
   /** What it lets the user do beyond that: "read the passwords, keys and tokens in Secrets". */
   danger?: string
 }

@@ -37,8 +37,8 @@ export function readCallerRoute(object: KubernetesObject): Route | undefined {
   const reader = createReader(object.root, object.path)
   const { name, namespace: written, incomplete } = readObjectMeta(reader)
   const namespace = written || 'default'
-  const targets = read(reader, namespace)
-  return targets && { object, kind, name, namespace, incomplete, gateways: undefined, ...targets }
+  const routeTargets = read(reader, namespace)
+  return routeTargets && { object, kind, name, namespace, incomplete, gateways: undefined, ...routeTargets }
 }
 
 const calledByApiServer = (clients: readonly (StructReader | undefined)[]): ReturnType<ReadTargets> => ({

@@ -23,7 +23,7 @@ export interface CallGraph {
   statements: readonly PlacedStatement[]
   /** The statements that can include a "define" by its name. */
   callersOf(definition: string): readonly PlacedStatement[]
-  pathTo(target: PlacedStatement): PathToStatement
+  pathTo(targetStatement: PlacedStatement): PathToStatement
 }
 
 export interface PathToStatement {
@@ -52,7 +52,7 @@ export const buildCallGraph = memoizeByObject((chart: LoadedChart): CallGraph =>
     statements,
     callersOf,
     statementsIn: file => statementsByFile.get(file) ?? [],
-    pathTo: memoize(target => findPath(target, callersOf)),
+    pathTo: memoize(targetStatement => findPath(targetStatement, callersOf)),
   }
 })
 
@@ -76,12 +76,12 @@ const BRANCHES: readonly Branch[] = ['body', 'otherwise']
 export const isControlStatement = (statement: Statement): statement is Control => 'otherwise' in statement
 
 function findPath(
-  target: PlacedStatement,
+  targetStatement: PlacedStatement,
   callersOf: (definition: string) => readonly PlacedStatement[],
 ): PathToStatement {
   const callSites = new Set<PlacedStatement>()
   const branches = new Map<Statement, Set<Branch>>()
-  const calls = new Set([target])
+  const calls = new Set([targetStatement])
   for (const call of calls) {
     for (let { parent } = call; parent; parent = parent.control.parent) {
       const { statement } = parent.control

@@ -78,11 +78,11 @@ const listSlots = (statement: Statement): readonly number[] =>
   ('pipeline' in statement && statement.pipeline?.slots) || []
 
 /** Whether every way to a statement passes a condition that depends on the cluster, the release or chance. */
-export function isBehindClusterCondition(target: PlacedStatement, graph: CallGraph): boolean {
+export function isBehindClusterCondition(targetStatement: PlacedStatement, graph: CallGraph): boolean {
   const readers = findClusterReaders(graph)
   const isGuarded = (placed: PlacedStatement) =>
     listEnclosingConditions(placed).some(control => readers.has(control) && !onlyDecidesName(control.statement))
-  const calls = new Set([target])
+  const calls = new Set([targetStatement])
   for (const call of calls) {
     if (isGuarded(call)) continue
     if (call.definition === undefined) return false

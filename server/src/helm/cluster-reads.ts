@@ -197,8 +197,8 @@ class ReadFollower implements Tracer {
       if (listFieldsOfCluster(dict).length > 0) this.add(READS_CLUSTER)
       for (const dependence of this.ofEntries.get(dict)?.values() ?? []) this.add(dependence)
     }
-    const [target, key] = args
-    if (WRITING_FUNCTION.test(name) && isDict(target)) this.write(target, typeof key === 'string' ? key : ANY_KEY)
+    const [dict, key] = args
+    if (WRITING_FUNCTION.test(name) && isDict(dict)) this.write(dict, typeof key === 'string' ? key : ANY_KEY)
   }
 
   private write(dict: Dict, key: string | symbol): void {

@@ -72,14 +72,14 @@ function removeNulls(dict: Dict): void {
 }
 
 /** Adds what `target` lacks. Unless nulls are kept, one in `target` deletes a key that `source` has. */
-function fillIn(target: Dict, source: Dict, keepsNulls: boolean): Dict {
+function fillIn(destination: Dict, source: Dict, keepsNulls: boolean): Dict {
   for (const [key, item] of source) {
-    const targetValue = target.get(key)?.value
-    if (targetValue === undefined) target.set(key, item)
-    else if (targetValue === null && item.value !== null && !keepsNulls) target.delete(key)
+    const targetValue = destination.get(key)?.value
+    if (targetValue === undefined) destination.set(key, item)
+    else if (targetValue === null && item.value !== null && !keepsNulls) destination.delete(key)
     else if (isDict(targetValue) && isDict(item.value)) fillIn(targetValue, item.value, keepsNulls)
   }
-  return target
+  return destination
 }
 
 function passGlobals(child: Dict, parent: Dict): void {

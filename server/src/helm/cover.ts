@@ -12,7 +12,7 @@ import { type Assignment, type BranchTrace, traceBranches } from './trace-branch
 import type { ChartFile, Release } from './types.ts'
 
 export interface CoverageGoal {
-  target: PlacedStatement
+  targetStatement: PlacedStatement
   /** The values that decide it are wanted too: for a condition those of its other branch, and for an action its booleans. */
   needsBothBranches: boolean
   /** It has not changed itself, so nothing is missed if no values reach it. */
@@ -32,7 +32,7 @@ export interface CoveringValues {
   /** The same, by path and value. */
   assignments: readonly Assignment[]
   /** The statements that the values are for. */
-  targets: PlacedStatement[]
+  targetStatements: PlacedStatement[]
   isMadeUp: boolean
   /** The values make a target run, or make its condition true. Otherwise they only disable the block of a target. */
   enablesTarget: boolean
@@ -65,39 +65,39 @@ export function* coverStatements(
   const renderings = new Map<string, CoveringValues>()
   const unreached: PlacedStatement[] = []
   const undecided: PlacedStatement[] = []
-  const addRendering = (assignments: readonly Assignment[], target: PlacedStatement, enablesTarget: boolean) => {
+  const addRendering = (assignments: readonly Assignment[], targetStatement: PlacedStatement, enablesTarget: boolean) => {
     const set = assignments.map(formatAssignment)
     const rendering = renderings.get(set.join()) ?? {
       set,
       assignments,
-      targets: [],
+      targetStatements: [],
       isMadeUp: assignments.some(({ isMadeUp }) => isMadeUp),
       enablesTarget,
     }
     if (set.length > 0) renderings.set(set.join(), rendering)
-    rendering.targets.push(target)
+    rendering.targetStatements.push(targetStatement)
     rendering.enablesTarget ||= enablesTarget
   }
 
-  for (const { target, needsBothBranches, isOptional = false } of goals) {
+  for (const { targetStatement, needsBothBranches, isOptional = false } of goals) {
     // The statements of one branch would all repeat the same search.
-    const isHopeless = unreached.some(failed => failed.file === target.file && isSameBranch(failed, target))
+    const isHopeless = unreached.some(failed => failed.file === targetStatement.file && isSameBranch(failed, targetStatement))
     const hasRoom = renderings.size < INPUT_LIMITS.alternatives
-    const path = graph.pathTo(target)
+    const path = graph.pathTo(targetStatement)
     const trace = createTrace(chart, release, repository, search)
-    const known = successes.find(attempt => attempt.trace.reached.has(target.statement))
-    const success = known ?? (hasRoom && !isHopeless ? yield* reach(target.statement, path, trace) : undefined)
+    const known = successes.find(attempt => attempt.trace.reached.has(targetStatement.statement))
+    const success = known ?? (hasRoom && !isHopeless ? yield* reach(targetStatement.statement, path, trace) : undefined)
     if (!success) {
-      if (!isOptional) unreached.push(target)
+      if (!isOptional) unreached.push(targetStatement)
       continue
     }
     if (!known) successes.push(success)
-    addRendering(success.assignments, target, true)
+    addRendering(success.assignments, targetStatement, true)
     if (!needsBothBranches) continue
-    const flips = hasRoom ? yield* flipsOf(target.statement, success, path, trace) : undefined
-    if (!flips && !isOptional) undecided.push(target)
+    const flips = hasRoom ? yield* flipsOf(targetStatement.statement, success, path, trace) : undefined
+    if (!flips && !isOptional) undecided.push(targetStatement)
     for (const { assignments, disablesBlock } of flips ?? [])
-      addRendering(assignments, target, isOptional || !disablesBlock)
+      addRendering(assignments, targetStatement, isOptional || !disablesBlock)
   }
   return { renderings: [...renderings.values()], unreached: [...unreached, ...undecided] }
 }
@@ -129,7 +129,7 @@ const extensionsOf = (assignments: readonly Assignment[], alternatives: readonly
     .map(alternative => [...assignments, alternative])
 
 /** A best-first search. It goes on from the values that pass the most conditions on the way, and of these from the fewest. */
-function* reach(target: Statement, { templates, branches }: PathToStatement, trace: Trace): Task<Attempt | undefined> {
+function* reach(targetStatement: Statement, { templates, branches }: PathToStatement, trace: Trace): Task<Attempt | undefined> {
   const queue: { assignments: readonly Assignment[]; progress: number }[] = [{ assignments: [], progress: 0 }]
   for (let tries = 0; tries < INPUT_LIMITS.alternatives; tries++) {
     const next = queue.sort((a, b) => b.progress - a.progress || a.assignments.length - b.assignments.length).shift()
@@ -138,7 +138,7 @@ function* reach(target: Statement, { templates, branches }: PathToStatement, tra
     const result = trace(assignments, templates)
     yield
     if (!result) continue
-    if (result.reached.has(target)) return { assignments: markMadeUp(assignments, result), trace: result }
+    if (result.reached.has(targetStatement)) return { assignments: markMadeUp(assignments, result), trace: result }
     const onTheWay = result.decisions.filter(({ control }) => branches.has(control))
     const passed = new Set(
       onTheWay.flatMap(({ control, branch }) => (branches.get(control)?.has(branch) ? control : [])),

@@ -138,10 +138,10 @@ function loadDependency(
   const { name, version, repository } = dependency
   const { parents, isBorrowed, archive } = context
   if (repository.startsWith('file://') && !archive) {
-    const target = resolve(folder, repository.slice('file://'.length))
-    if (target === undefined) return `${repository} is not in these files`
-    const chart = loadChartFolder(loader, target, { parents, isBorrowed })
-    return typeof chart === 'string' || chart.name === name ? chart : `the chart in ${target} is not named ${name}`
+    const targetPath = resolve(folder, repository.slice('file://'.length))
+    if (targetPath === undefined) return `${repository} is not in these files`
+    const chart = loadChartFolder(loader, targetPath, { parents, isBorrowed })
+    return typeof chart === 'string' || chart.name === name ? chart : `the chart in ${targetPath} is not named ${name}`
   }
   const borrowedFolder = findElsewhere(loader, dependency, parents)
   if (borrowedFolder !== undefined) return loadChartFolder(loader, borrowedFolder, { parents, isBorrowed: true })

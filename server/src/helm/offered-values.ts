@@ -46,8 +46,8 @@ export function coverTemplates(
   const graph = buildCallGraph(chart.loaded)
   const goals = graph.statements
     .filter(({ statement, parent }) => parent && !isControlStatement(statement) && isWanted(statement))
-    .filter(target => [...graph.pathTo(target).templates].some(file => templates.has(file)))
-    .map(target => ({ target, needsBothBranches: false }))
+    .filter(targetStatement => [...graph.pathTo(targetStatement).templates].some(file => templates.has(file)))
+    .map(targetStatement => ({ targetStatement, needsBothBranches: false }))
   return coverStatements(chart.loaded, release, goals, chart.budget, budget)
 }
 
@@ -81,10 +81,10 @@ export function* findArgumentsToSwitchOn(
   const listIncludedTexts = () =>
     graph.statements
       .filter(({ statement }) => hasText(statement, text => /^(?:apiVersion|kind):/m.test(text)))
-      .filter(target => graph.pathTo(target).templates.has(template))
+      .filter(targetStatement => graph.pathTo(targetStatement).templates.has(template))
   const starts = texts.filter(({ statement }) => hasText(statement, text => /^kind:/m.test(text)))
-  for (const target of starts.length > 0 ? starts : [...texts.slice(0, 1), ...listIncludedTexts()]) {
-    const goals = [{ target, needsBothBranches: false }]
+  for (const targetStatement of starts.length > 0 ? starts : [...texts.slice(0, 1), ...listIncludedTexts()]) {
+    const goals = [{ targetStatement, needsBothBranches: false }]
     const [rendering] = (yield* coverStatements(chart.loaded, release, goals, chart.budget)).renderings
     if (rendering && !rendering.isMadeUp) return rendering.set
   }

@@ -30,13 +30,13 @@ export interface RequestInfo {
 export function parseRequestInfo(method: string, url: string): RequestInfo | { error: string } {
   const parsed = parseRequestUrl(url)
   if ('error' in parsed) return parsed
-  const { target, ...prefix } = splitPrefix(segmentsOf(parsed.path))
+  const { resourcePath, ...prefix } = splitPrefix(segmentsOf(parsed.path))
   const nonResourceInfo = { ...NOTHING, ...prefix, path: parsed.path, verb: method.toLowerCase() }
-  if (!target) return nonResourceInfo
-  const viaPath = target[0] === 'watch' || target[0] === 'proxy'
-  if (viaPath && target.length < 2) return { error: `unable to determine kind and namespace from url, ${url}` }
-  const verb = viaPath ? (target[0] ?? '') : (VERBS.get(method) ?? '')
-  const place = splitTarget(viaPath ? target.slice(1) : target, verb !== 'proxy')
+  if (!resourcePath) return nonResourceInfo
+  const viaPath = resourcePath[0] === 'watch' || resourcePath[0] === 'proxy'
+  if (viaPath && resourcePath.length < 2) return { error: `unable to determine kind and namespace from url, ${url}` }
+  const verb = viaPath ? (resourcePath[0] ?? '') : (VERBS.get(method) ?? '')
+  const place = splitTarget(viaPath ? resourcePath.slice(1) : resourcePath, verb !== 'proxy')
   const info = { ...nonResourceInfo, isResourceRequest: true, verb, ...place }
   const named = place.name === '' ? collectionVerb(info, parsed.query) : info
   return viaPath ? named : withSelectors(named, parsed.query)
@@ -80,9 +80,9 @@ function segmentsOf(path: string): string[] {
 function splitPrefix(segments: string[]) {
   const [apiPrefix = '', first = '', second = ''] = segments
   if (segments.length < 3 || (apiPrefix !== 'api' && apiPrefix !== 'apis')) return { apiPrefix: '' }
-  if (apiPrefix === 'api') return { apiPrefix, target: segments.slice(2), apiGroup: '', apiVersion: first }
+  if (apiPrefix === 'api') return { apiPrefix, resourcePath: segments.slice(2), apiGroup: '', apiVersion: first }
   if (segments.length < 4) return { apiPrefix }
-  return { apiPrefix, target: segments.slice(3), apiGroup: first, apiVersion: second }
+  return { apiPrefix, resourcePath: segments.slice(3), apiGroup: first, apiVersion: second }
 }
 
 /** [namespaces/NAMESPACE/]RESOURCE[/NAME[/SUBRESOURCE]]; the namespace of a request for a Namespace is its own name. */

@@ -26,9 +26,9 @@ export function relocateObject(
   const streamDocument = findDocumentOfObject(object, snapshot)
   if (!streamDocument) return object
   const stream = streamOfDocument(streamDocument.document)
-  const withFileRanges = <T extends { toRange: KubernetesObject['toRange'] }>(target: T): T => ({
-    ...target,
-    toRange: span => moveRange(toClient(stream, target.toRange(span)), streamDocument.line),
+  const withFileRanges = <T extends { toRange: KubernetesObject['toRange'] }>(located: T): T => ({
+    ...located,
+    toRange: span => moveRange(toClient(stream, located.toRange(span)), streamDocument.line),
   })
   const { embedding } = object
   return {

@@ -169,8 +169,8 @@ function readTextMap(node: ValueNode, lost: <T>(value: T) => T): Map<string, str
   if (node.type !== 'mapping') return lost(map)
   if (node.open) lost(map)
   for (const { key, value } of fieldsOf(node).all) {
-    const target = deref(value)
-    const text = decodeString(target) ?? lost(writtenScalar(target))
+    const resolved = deref(value)
+    const text = decodeString(resolved) ?? lost(writtenScalar(resolved))
     if (text === undefined || hasPlaceholder(key)) lost(map)
     else map.set(key, hasPlaceholder(text) ? lost(text) : text)
   }

@@ -37,11 +37,11 @@ export function parseConnectionLine(words: readonly Word[]): { requests: [Connec
   const address = behind.length === 0 ? parseUrlAddress(to.text) : undefined
   const toUrl = address && connectionToAddress(address, source, to.offset)
   if (toUrl) return 'problem' in toUrl ? toUrl : { requests: [toUrl] }
-  const target = parseConnectionEnd(to)
-  if ('problem' in target) return target
+  const destination = parseConnectionEnd(to)
+  if ('problem' in destination) return destination
   const service = parseProtocolAndPort(behind.filter(({ text }) => !PORT_PREFIXES.has(text)))
   if ('problem' in service) return service
-  return { requests: [{ from: source, to: target, ...service }] }
+  return { requests: [{ from: source, to: destination, ...service }] }
 }
 
 export interface Address {

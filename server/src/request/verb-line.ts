@@ -101,12 +101,12 @@ function requestFor(
   find: FindResource | undefined,
 ): ParsedRequest {
   if ('problem' in user) return user
-  const target = readRequestedObject(args, find)
-  if ('problem' in target) return target
+  const requestTarget = readRequestedObject(args, find)
+  if ('problem' in requestTarget) return requestTarget
   const labels = labelsOf(args)
   if (labels && 'problem' in labels) return labels
-  const { apiGroup, resource, subresource, name } = target
-  const named = { apiGroup, resource, subresource, namespace: targetNamespace(verb, target, args, place), name }
+  const { apiGroup, resource, subresource, name } = requestTarget
+  const named = { apiGroup, resource, subresource, namespace: targetNamespace(verb, requestTarget, args, place), name }
   return { requests: [{ ...user, isResourceRequest: true, verb, ...named, ...labels }] }
 }
 
@@ -163,26 +163,26 @@ function readRequestedObject(args: Arguments, find: FindResource | undefined): R
   const slash = text.indexOf('/')
   const head = slash < 0 ? text : text.slice(0, slash)
   const tail = slash < 0 ? '' : text.slice(slash + 1)
-  const target = resolveParentResource(head, tail, find)
-  const suggestion = target.known ? undefined : correctGroupFirstResource(head, tail)
+  const namedTarget = resolveParentResource(head, tail, find)
+  const suggestion = namedTarget.known ? undefined : correctGroupFirstResource(head, tail)
   if (first && suggestion)
     return requestProblem(first.offset, `"${text}" is not a resource. Did you mean "${suggestion}"?`)
-  if (first && target.isUnknown) return requestProblem(first.offset, describeUngroupedResource(head))
+  if (first && namedTarget.isUnknown) return requestProblem(first.offset, describeUngroupedResource(head))
   const flag = flagValue(args, '--subresource')
-  const isSubresource = flag === undefined && (second !== undefined || isKnownSubresource(target, tail, find))
+  const isSubresource = flag === undefined && (second !== undefined || isKnownSubresource(namedTarget, tail, find))
   const subresource = flag ?? (isSubresource ? tail : '')
   const name = second?.text ?? (isSubresource ? '' : tail)
-  const canHaveSlash = isVirtualResource(target.apiGroup, target.resource)
+  const canHaveSlash = isVirtualResource(namedTarget.apiGroup, namedTarget.resource)
   const odd = canHaveSlash ? undefined : [name, subresource].find(part => part.includes('/'))
-  if (odd !== undefined) return requestProblem((second ?? first)?.offset ?? 0, slashMessage(odd, target))
-  return { ...target, subresource, name }
+  if (odd !== undefined) return requestProblem((second ?? first)?.offset ?? 0, slashMessage(odd, namedTarget))
+  return { ...namedTarget, subresource, name }
 }
 
 /** Resolves the word before the slash. A role can name a subresource without its resource, and then has the API group. */
 function resolveParentResource(word: string, tail: string, find: FindResource | undefined): NamedTarget {
-  const target = resolveResourceName(word, find)
-  const inRole = target.isUnknown && tail !== '' ? find?.(`${word}/${tail}`) : undefined
-  return inRole ? resolveResourceName(`${word}.${inRole.apiGroup}`, find) : target
+  const namedTarget = resolveResourceName(word, find)
+  const inRole = namedTarget.isUnknown && tail !== '' ? find?.(`${word}/${tail}`) : undefined
+  return inRole ? resolveResourceName(`${word}.${inRole.apiGroup}`, find) : namedTarget
 }
 
 /** "pods/log/web-0" must be "pods/log web-0". */
@@ -208,11 +208,11 @@ function isKnownSubresource({ apiGroup, resource, known }: NamedTarget, tail: st
   return !isBuiltInGroup(apiGroup) && find?.(path)?.apiGroup === apiGroup
 }
 
-function targetNamespace(verb: string, target: RequestedObject, args: Arguments, place: string): string {
-  if (target.apiGroup === '' && target.resource === 'namespaces') return target.name
+function targetNamespace(verb: string, requestTarget: RequestedObject, args: Arguments, place: string): string {
+  if (requestTarget.apiGroup === '' && requestTarget.resource === 'namespaces') return requestTarget.name
   // These verbs are checked in the namespace of the RoleBinding or pod, even for cluster-scoped objects.
   const isLocal = (verb === 'bind' || verb === 'use') && args.flags.has('--namespace')
-  if (!(target.namespaced || isLocal) || isBooleanFlagOn(args, '--all-namespaces')) return ''
+  if (!(requestTarget.namespaced || isLocal) || isBooleanFlagOn(args, '--all-namespaces')) return ''
   return place
 }
 

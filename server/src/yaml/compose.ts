@@ -106,14 +106,14 @@ export function addNull(b: Builder, at: number, properties: Properties | undefin
 
 export function addAlias(b: Builder, token: Token): void {
   const { start, end, text: name } = token
-  let target = b.anchors.get(name)
+  let resolved = b.anchors.get(name)
   b.suspicious = true
-  if (target === undefined) b.problems.push({ message: `unknown anchor '${name}' referenced`, start, end })
-  else if (b.openAnchored.has(target)) {
+  if (resolved === undefined) b.problems.push({ message: `unknown anchor '${name}' referenced`, start, end })
+  else if (b.openAnchored.has(resolved)) {
     b.decodeProblems.push({ message: `anchor '${name}' value contains itself`, start, end })
-    target = undefined
+    resolved = undefined
   }
-  attach(b, { type: 'alias', start, end, tag: undefined, anchor: undefined, name, target }, start)
+  attach(b, { type: 'alias', start, end, tag: undefined, anchor: undefined, name, target: resolved }, start)
 }
 
 function open(b: Builder, node: MappingNode | SequenceNode, properties: Properties | undefined): void {

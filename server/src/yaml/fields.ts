@@ -42,10 +42,10 @@ const MAX_MERGED = 10_000
 
 /** The mappings in a merge key's value, in go-yaml's order: the first one of a list comes last. */
 function mergeSources(value: Node): MappingNode[] {
-  const target = deref(value)
-  if (target?.type === 'mapping') return [target]
-  if (target?.type !== 'sequence' || value.type === 'alias') return []
-  return target.items
+  const resolved = deref(value)
+  if (resolved?.type === 'mapping') return [resolved]
+  if (resolved?.type !== 'sequence' || value.type === 'alias') return []
+  return resolved.items
     .map(item => deref(item.value))
     .filter(node => node?.type === 'mapping')
     .reverse()

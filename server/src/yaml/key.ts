@@ -42,12 +42,12 @@ function numberKey(key: ScalarNode, value: number): string {
  * key: null, an integer above the int64 range, or a collection.
  */
 export function toJsonKey(key: Node): string | undefined {
-  const target = key.type === 'alias' ? key.target : key
-  if (target?.type !== 'scalar' || target.value === null) return undefined
-  const { value } = target
+  const resolved = key.type === 'alias' ? key.target : key
+  if (resolved?.type !== 'scalar' || resolved.value === null) return undefined
+  const { value } = resolved
   if (typeof value === 'string') return value
   if (typeof value === 'boolean') return String(value)
-  return isTooLarge(target) ? undefined : numberKey(target, value)
+  return isTooLarge(resolved) ? undefined : numberKey(resolved, value)
 }
 
 function isTooLarge(key: ScalarNode): boolean {
@@ -61,8 +61,8 @@ function isTooLarge(key: ScalarNode): boolean {
 export function keyName(key: Node): string {
   const name = toJsonKey(key)
   if (name !== undefined) return name
-  const target = key.type === 'alias' ? key.target : key
-  if (target === undefined) return key.type === 'alias' ? `*${key.name}` : ''
-  if (target.type === 'scalar') return target.text === '' ? 'null' : target.text
-  return target.type === 'mapping' ? '{}' : '[]'
+  const resolved = key.type === 'alias' ? key.target : key
+  if (resolved === undefined) return key.type === 'alias' ? `*${key.name}` : ''
+  if (resolved.type === 'scalar') return resolved.text === '' ? 'null' : resolved.text
+  return resolved.type === 'mapping' ? '{}' : '[]'
 }

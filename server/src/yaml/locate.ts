@@ -20,9 +20,9 @@ export interface NodeLocator {
 export function createNodeLocator(root: Node | undefined): NodeLocator {
   /** The entry or item for one step of a path. */
   const stepInto = (node: Node | undefined, step: string | number): Entry | Item | undefined => {
-    const target = deref(node)
-    if (target?.type === 'mapping') return fieldOf(target, String(step))?.entry
-    return target?.type === 'sequence' && typeof step === 'number' ? target.items[step] : undefined
+    const resolved = deref(node)
+    if (resolved?.type === 'mapping') return fieldOf(resolved, String(step))?.entry
+    return resolved?.type === 'sequence' && typeof step === 'number' ? resolved.items[step] : undefined
   }
   return {
     nodeAt(path) {

@@ -17,14 +17,14 @@ export function nodeToValue(root: Node | undefined, look: (fields: Fields) => vo
   const containers = new Map<Node, JsonContainer>()
   const waiting: Node[] = []
   const held = (node: Node | undefined): unknown => {
-    const target = deref(node)
-    if (target === undefined) return null
-    if (target.type === 'scalar') return target.value
-    const known = containers.get(target)
+    const resolved = deref(node)
+    if (resolved === undefined) return null
+    if (resolved.type === 'scalar') return resolved.value
+    const known = containers.get(resolved)
     if (known) return known
-    const container: JsonContainer = target.type === 'mapping' ? {} : []
-    containers.set(target, container)
-    waiting.push(target)
+    const container: JsonContainer = resolved.type === 'mapping' ? {} : []
+    containers.set(resolved, container)
+    waiting.push(resolved)
     return container
   }
   const result = held(root)

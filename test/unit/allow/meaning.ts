@@ -80,8 +80,8 @@ export function permissionFacts(subject: string, namespace: string, rule: Rule):
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   const names = resourceNames.length > 0 ? resourceNames : ['']
   const named = apiGroups.flatMap(group => resources.flatMap(one => names.map(name => `${group}/${one} ${name}`)))
-  return [...named, ...nonResourceURLs].flatMap(target =>
-    verbs.map(verb => `${subject} in ${namespace}: ${verb} ${target}`),
+  return [...named, ...nonResourceURLs].flatMap(requestTarget =>
+    verbs.map(verb => `${subject} in ${namespace}: ${verb} ${requestTarget}`),
   )
 }
 

@@ -49,8 +49,8 @@ it('Events count for the rule that decides, and for what the policy would log of
     predictedBytes: 82,
     higherLevel: { events: 1, bytes: 20 },
   })
-  const pods = { verb: 'get', target: 'pods', user: 'system:nodes' }
-  const secrets = { verb: 'get', target: 'secrets', user: 'alice' }
+  const pods = { verb: 'get', requestTarget: 'pods', user: 'system:nodes' }
+  const secrets = { verb: 'get', requestTarget: 'secrets', user: 'alice' }
   const [first, second, third] = rules
   assert.deepEqual(
     [first, second, third],

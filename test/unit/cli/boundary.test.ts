@@ -58,7 +58,7 @@ const ATTACKS: Record<string, Attack> = {
 
 function createRepository({ files, links = {} }: Attack, hasGit = true): string {
   const repository = join(folderWith({ ...OUTSIDE, ...(hasGit && { 'repo/.git/HEAD': '' }), ...files }), 'repo')
-  for (const [name, target] of Object.entries(links)) symlinkSync(target, join(repository, name))
+  for (const [name, linkTarget] of Object.entries(links)) symlinkSync(linkTarget, join(repository, name))
   return repository
 }
 

@@ -16,8 +16,8 @@ export const singlePermissions = (entries: readonly Permission[]): string[] =>
         resources.flatMap(item => resourceNames.map(name => `${group}/${item} ${name}`)),
       )
       const who = `${subject.kind} ${subject.namespace ?? ''}/${subject.name}`
-      return [...named, ...nonResourceURLs].flatMap(target =>
-        verbs.map(verb => `${change} ${who} in ${namespace}: ${verb} ${target}`),
+      return [...named, ...nonResourceURLs].flatMap(requestTarget =>
+        verbs.map(verb => `${change} ${who} in ${namespace}: ${verb} ${requestTarget}`),
       )
     })
     .sort()
@@ -69,9 +69,9 @@ export function singleConnections(
         return was === is ? [] : { sign: is ? '+' : '-', port: `${protocol} ${port}` }
       }),
     )
-    const [sources = [], targets = []] = [from, to].map(end => ends.filter(one => isIn(end, one)))
+    const [sources = [], requestTargets = []] = [from, to].map(end => ends.filter(one => isIn(end, one)))
     return sources.flatMap(a =>
-      targets.flatMap(b => (a === b ? [] : changed.map(({ sign, port }) => `${sign} ${a} ${b} ${port}`))),
+      requestTargets.flatMap(b => (a === b ? [] : changed.map(({ sign, port }) => `${sign} ${a} ${b} ${port}`))),
     )
   })
   return all.sort()

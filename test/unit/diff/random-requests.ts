@@ -17,7 +17,7 @@ export const product = <T extends object>(lists: { [Key in keyof T]: readonly T[
     [{}],
   ) as T[]
 
-type Target = Omit<ApiRequest, 'user'>
+type RequestTarget = Omit<ApiRequest, 'user'>
 
 export const USERS = [
   ...['u', 'v', 'g', 'system:serviceaccount:n:u', 'system:serviceaccount:m:u'].map(name => ({
@@ -37,7 +37,7 @@ export function isSubject(
   return user.name === (kind === 'User' ? name : `system:serviceaccount:${namespace}:${name}`)
 }
 
-export function covers({ namespace, rule }: PermissionChange, request: Target): boolean {
+export function covers({ namespace, rule }: PermissionChange, request: RequestTarget): boolean {
   const { verb, path, apiGroup = '', resource = '', subresource, name = '' } = request
   if (!includes(rule.verbs, verb) || !['', request.namespace].includes(namespace)) return false
   if (path)
@@ -53,7 +53,7 @@ export function covers({ namespace, rule }: PermissionChange, request: Target): 
 }
 
 /** Each word of the random rules, and one more for each wildcard. */
-export const REQUESTS: Target[] = [
+export const REQUESTS: RequestTarget[] = [
   ...product({
     verb: ['get', 'list', 'GET', 'other'],
     apiGroup: ['', 'apps', 'apps/v1', 'other'],

@@ -10,55 +10,55 @@ const projectOf = (title: string, files: Files) =>
 const projectsOf = (table: Record<string, Files>) =>
   Object.entries(table).map(([title, files]) => projectOf(title, files))
 
-const target = (select: string, path: string, rest = '') =>
+const patchTarget = (select: string, path: string, rest = '') =>
   `{ select: { ${select} }, fieldPaths: ["${path}"]${rest && `, ${rest}`} }`
-const replacement = (source: string, ...targets: string[]) => `{ ${source}, targets: [${targets.join(', ')}] }`
+const replacement = (source: string, ...patchTargets: string[]) => `{ ${source}, targets: [${patchTargets.join(', ')}] }`
 const replacements = (...items: string[]) => `replacements: [${items.join(', ')}]`
 
 const ACCOUNT_NAME = 'source: { kind: ServiceAccount, name: manager }'
-const TO_SUBJECT = target('kind: RoleBinding', 'subjects.1.name')
+const TO_SUBJECT = patchTarget('kind: RoleBinding', 'subjects.1.name')
 const RENAME_ACCOUNT = replacements(
-  replacement('sourceValue: my-manager', target('kind: ServiceAccount', 'metadata.name')),
+  replacement('sourceValue: my-manager', patchTarget('kind: ServiceAccount', 'metadata.name')),
 )
 const CREATE = 'options: { create: true }'
 
 const REPLACEMENTS: Record<string, Files> = {
   'replacements with values': replacements(
-    replacement('sourceValue: watch', target('kind: Role', 'rules.1.verbs.0')),
-    replacement('sourceValue: "80"', target('kind: NetworkPolicy', 'spec.ingress.0.ports.0.port')),
+    replacement('sourceValue: watch', patchTarget('kind: Role', 'rules.1.verbs.0')),
+    replacement('sourceValue: "80"', patchTarget('kind: NetworkPolicy', 'spec.ingress.0.ports.0.port')),
   ),
   'replacements of parts': replacements(
     replacement(
       'source: { kind: NetworkPolicy, fieldPath: spec.egress.0.to.0.podSelector.matchLabels.k8s-app, options: { delimiter: "-", index: 1 } }',
       ...[-1, 5, 1].map(index =>
-        target('kind: RoleBinding', 'subjects.1.name', `options: { delimiter: "-", index: ${index} }`),
+        patchTarget('kind: RoleBinding', 'subjects.1.name', `options: { delimiter: "-", index: ${index} }`),
       ),
     ),
   ),
   'replacements that create fields': replacements(
-    replacement(ACCOUNT_NAME, target('kind: Role', 'metadata.labels.[example.com/owner]', CREATE)),
+    replacement(ACCOUNT_NAME, patchTarget('kind: Role', 'metadata.labels.[example.com/owner]', CREATE)),
     replacement(
       'source: { kind: Service, fieldPath: spec.selector }',
-      target('kind: NetworkPolicy', 'spec.egress.0.to.0.namespaceSelector.matchLabels', CREATE),
+      patchTarget('kind: NetworkPolicy', 'spec.egress.0.to.0.namespaceSelector.matchLabels', CREATE),
     ),
   ),
   'a replacement in an item with a name': replacements(
     replacement(
       'source: { kind: RoleBinding, fieldPath: "subjects.[name=manager].namespace" }',
-      target('kind: RoleBinding', 'subjects.[name=other].namespace'),
+      patchTarget('kind: RoleBinding', 'subjects.[name=other].namespace'),
     ),
   ),
   'a replacement in items with a part of a name': replacements(
     replacement('sourceValue: other-manager', TO_SUBJECT),
-    replacement('sourceValue: prod', target('kind: RoleBinding', 'subjects.[name=manager].namespace')),
+    replacement('sourceValue: prod', patchTarget('kind: RoleBinding', 'subjects.[name=manager].namespace')),
   ),
   'a replacement in all items': replacements(
-    replacement('sourceValue: watch', target('kind: Role', 'rules.*.verbs.*')),
+    replacement('sourceValue: watch', patchTarget('kind: Role', 'rules.*.verbs.*')),
   ),
   'a replacement that rejects objects': replacements(
     replacement(
       'sourceValue: prod',
-      target(
+      patchTarget(
         'namespace: system',
         'metadata.namespace',
         'reject: [{ kind: Role }, { name: leader }, { kind: ServiceAccount }]',
@@ -68,7 +68,7 @@ const REPLACEMENTS: Record<string, Files> = {
   'replacements in files': {
     'prod/kustomization.yaml': replacements('{ path: single.yaml }', '{ path: list.yaml }'),
     'prod/single.yaml': replacement(ACCOUNT_NAME, TO_SUBJECT),
-    'prod/list.yaml': `- ${replacement('sourceValue: watch', target('kind: Role', 'rules.1.verbs.0'))}`,
+    'prod/list.yaml': `- ${replacement('sourceValue: watch', patchTarget('kind: Role', 'rules.1.verbs.0'))}`,
   },
   'a replacement in a component': {
     'prod/kustomization.yaml': 'components: [../copy]\nnamePrefix: my-',
@@ -77,7 +77,7 @@ const REPLACEMENTS: Record<string, Files> = {
   'a replacement whose source has a prefix': `namePrefix: my-\n${replacements(replacement(ACCOUNT_NAME, TO_SUBJECT))}`,
   'a replacement whose target has had three names': {
     'named/kustomization.yaml': 'namePrefix: my-',
-    'prod/kustomization.yaml': `resources: [../named]\nnameSuffix: -x\n${replacements(replacement('sourceValue: watch', target('kind: Role, name: my-leader', 'rules.1.verbs.0')))}`,
+    'prod/kustomization.yaml': `resources: [../named]\nnameSuffix: -x\n${replacements(replacement('sourceValue: watch', patchTarget('kind: Role, name: my-leader', 'rules.1.verbs.0')))}`,
   },
   'a replaced name that bindings follow': `namespace: prod\n${RENAME_ACCOUNT}`,
   'a replaced name that bindings do not follow': RENAME_ACCOUNT,
@@ -175,7 +175,7 @@ export const WITH_UNKNOWN_CHANGES = projectsOf({
     'prod/kustomization.yaml': 'resources: [../named]\nlabels: [{ pairs: { env: prod } }]',
   },
   'a replacement that creates an item': replacements(
-    replacement('sourceValue: Group', target('kind: RoleBinding', 'subjects.[name=admins].kind', CREATE)),
+    replacement('sourceValue: Group', patchTarget('kind: RoleBinding', 'subjects.[name=admins].kind', CREATE)),
   ),
 })
 
@@ -215,7 +215,7 @@ const MISTAKES: [title: string, files: Files, error: RegExp][] = [
   ],
   [
     'a replacement without its field',
-    replacements(replacement(ACCOUNT_NAME, target('kind: Role', 'metadata.labels.owner'))),
+    replacements(replacement(ACCOUNT_NAME, patchTarget('kind: Role', 'metadata.labels.owner'))),
     /unable to find field/,
   ],
   ['a chart without its values', withChart('valuesFile: missing.yaml'), /missing\.yaml/],

@@ -115,8 +115,8 @@ apiVersion: networking.k8s.io/v1
 metadata: { name: manager, namespace: system }
 spec: { ingress: [], egress: [{}] }`
 
-export const inline = (patch: string, target = '') =>
-  `patches: [{ ${target && `target: { ${target} }, `}patch: ${JSON.stringify(patch)} }]`
+export const inline = (patch: string, patchTarget = '') =>
+  `patches: [{ ${patchTarget && `target: { ${patchTarget} }, `}patch: ${JSON.stringify(patch)} }]`
 
 const PATCHES: Record<string, Record<string, string>> = {
   'a patch in a file': { 'prod/kustomization.yaml': 'patches: [{ path: role.yaml }]', 'prod/role.yaml': ROLE },

@@ -111,9 +111,9 @@ for (const [group, resource, first, last] of lifetimes) {
 }
 
 test('a moved resource says where it went, and that one where it came from', () => {
-  const target = { group: 'apps', resource: 'deployments' }
-  assert.deepEqual(findResourceInGroup('extensions', 'deployments')?.movedTo, target)
-  assert.deepEqual(findResourceInGroup('apps', 'deployments')?.movedFrom, [{ ...target, group: 'extensions' }])
+  const requestTarget = { group: 'apps', resource: 'deployments' }
+  assert.deepEqual(findResourceInGroup('extensions', 'deployments')?.movedTo, requestTarget)
+  assert.deepEqual(findResourceInGroup('apps', 'deployments')?.movedFrom, [{ ...requestTarget, group: 'extensions' }])
 })
 
 test('events live in two groups at once', () => {

@@ -22,9 +22,9 @@ export function buildAuditBackendSteps(servers: readonly KubernetesObject[], ans
   const policy = answer.object
   const around = servers.filter(({ outer }) => outer === policy.outer)
   return findServersUsingFile(policy.uri, 'audit-policy-file', around.length > 0 ? around : servers).flatMap(object => {
-    const target = object.memo(readServerContext)
-    return target
-      ? stepsOf(target, webhookOf(object, servers), object.clusterVersion ?? OLDEST).map(step => ({ ...step, object }))
+    const context = object.memo(readServerContext)
+    return context
+      ? stepsOf(context, webhookOf(object, servers), object.clusterVersion ?? OLDEST).map(step => ({ ...step, object }))
       : []
   })
 }
@@ -48,13 +48,13 @@ function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[
 }
 
 /** The flag or word with which the server does not start. The defaults are valid in each version. */
-function faultOf(target: ServerContext, version: Minor): string | undefined {
-  const { flags, server } = target
+function faultOf(context: ServerContext, version: Minor): string | undefined {
+  const { flags, server } = context
   const unusable = ['audit-policy-file', 'audit-webhook-config-file', 'audit-log-path'].find(name => {
     if (name !== 'audit-log-path' && findPathMistake(flags.given.get(name)?.text ?? '')) return true
-    const file = resolveFileFlag(target, name)
+    const file = resolveFileFlag(context, name)
     if (!file || server.incomplete) return false
-    const mount = findMountOfPath(file.value, target)
+    const mount = findMountOfPath(file.value, context)
     if (file.value.endsWith('/') || (mount && isBelowMountedFile(file.value, mount))) return true
     return mount?.needsApi || mount?.source === 'none' || (name === 'audit-log-path' ? mount?.readOnly : !mount)
   })
@@ -65,31 +65,31 @@ function faultOf(target: ServerContext, version: Minor): string | undefined {
   return name && `--${name}`
 }
 
-function placeOf(written: string, target: ServerContext): string {
-  const log = resolveFileFlag(target, 'audit-log-path')?.value
+function placeOf(written: string, context: ServerContext): string {
+  const log = resolveFileFlag(context, 'audit-log-path')?.value
   if (log === undefined) return written
-  const mount = findMountOfPath(log, target)
+  const mount = findMountOfPath(log, context)
   const path = mount && pathOnNode(log, mount)
   if (path) return `${path} on the node`
   if (mount?.isShared) return `${log}, in a volume that another container mounts`
-  const isLost = mount ? mount.source === 'pod' : !target.server.incomplete
+  const isLost = mount ? mount.source === 'pod' : !context.server.incomplete
   return `${log} in the container${isLost ? ', and lost with the pod' : ''}`
 }
 
-function stepsOf(target: ServerContext, url: string | undefined, version: Minor): StepDraft[] {
-  const { flags, server } = target
+function stepsOf(context: ServerContext, url: string | undefined, version: Minor): StepDraft[] {
+  const { flags, server } = context
   const steps: StepDraft[] = []
   const add = (name: string, label: string, reason: string, result: StepDraft['result'] = 'match') => {
     const path = flags.given.get(name)?.path ?? server.path
     steps.push({ role: 'rule', label, result, reason: displayText(reason), at: atEntry(path) })
   }
-  const fault = faultOf(target, version)
+  const fault = faultOf(context, version)
   if (fault !== undefined) {
     add(fault.slice(2), 'audit log', `nothing is written: kube-apiserver does not start with this ${fault}`, 'no-match')
     return steps
   }
   const log = flags.given.get('audit-log-path')
-  if (log?.text) add(log.name, 'audit log', STREAMS.get(log.text) ?? `written to ${placeOf(log.text, target)}`)
+  if (log?.text) add(log.name, 'audit log', STREAMS.get(log.text) ?? `written to ${placeOf(log.text, context)}`)
   const webhook = flags.given.get('audit-webhook-config-file')
   if (webhook && webhook.text !== '') {
     const mode = flags.given.get('audit-webhook-mode')?.text ?? 'batch'

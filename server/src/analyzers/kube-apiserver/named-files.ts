@@ -44,9 +44,9 @@ export function findWebhookKubeconfigs(
  * be next to the server, or in a folder with the right name. Cluster API and volumes can take the content out of an object.
  */
 export function isPolicyFileOfServer(server: KubernetesObject, uri: string): boolean {
-  const target = server.memo(readServerContext)
-  const flag = target && resolveFileFlag(target, 'audit-policy-file')
-  if (!flag || server.path.length > 0 || server.uri === uri || !findMountOfPath(flag.value, target)?.hostPath)
+  const context = server.memo(readServerContext)
+  const flag = context && resolveFileFlag(context, 'audit-policy-file')
+  if (!flag || server.path.length > 0 || server.uri === uri || !findMountOfPath(flag.value, context)?.hostPath)
     return false
   const folder = server.uri.slice(0, -nameOf(server.uri).length)
   const endOf = (path: string) => path.split('/').slice(-2).join('/')
@@ -74,13 +74,13 @@ export function findServerVersion(uri: string, objects: readonly KubernetesObjec
 
 /** A file can have different names in the container, on the node, and on the computer that runs a kind cluster. */
 function pathsOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
-  const target = object.memo(readServerContext)
+  const context = object.memo(readServerContext)
   const pathsOf = (flag: FileFlag): string[] => {
-    const path = target && resolveFileFlag(target, flag)?.value
-    if (!target || path === undefined) return []
-    const mount = findMountOfPath(path, target)
+    const path = context && resolveFileFlag(context, flag)?.value
+    if (!context || path === undefined) return []
+    const mount = findMountOfPath(path, context)
     const onNode = (mount && pathOnNode(path, mount)) ?? path
-    const outside = target.server.nodeFiles?.find(({ containerPath }) => containerPath === onNode)?.hostPath
+    const outside = context.server.nodeFiles?.find(({ containerPath }) => containerPath === onNode)?.hostPath
     return outside === undefined ? [path, onNode] : [outside]
   }
   return {

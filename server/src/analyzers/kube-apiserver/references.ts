@@ -4,7 +4,7 @@ import type { Reference } from '../reference.ts'
 import { isKubeconfig } from './kubeconfig.ts'
 import { type FileFlag, findServersUsingFile, readServerContext } from './named-files.ts'
 
-const FILES: readonly [FileFlag, (target: KubernetesObject) => boolean][] = [
+const FILES: readonly [FileFlag, (referencedObject: KubernetesObject) => boolean][] = [
   ['audit-policy-file', ({ apiVersion = '' }) => apiVersion.startsWith('audit.k8s.io/')],
   ['audit-webhook-config-file', isKubeconfig],
 ]
@@ -13,7 +13,7 @@ const FILES: readonly [FileFlag, (target: KubernetesObject) => boolean][] = [
 export const findFlagFileReferences = (object: KubernetesObject, servers: readonly KubernetesObject[]): Reference[] =>
   FILES.flatMap(([flag, isContent]) => {
     const given = object.memo(readServerContext)?.flags.given.get(flag)
-    const leadsTo = (target: KubernetesObject) =>
-      isContent(target) && findServersUsingFile(target.uri, flag, servers).some(server => isSameObject(server, object))
+    const leadsTo = (referencedObject: KubernetesObject) =>
+      isContent(referencedObject) && findServersUsingFile(referencedObject.uri, flag, servers).some(server => isSameObject(server, object))
     return given ? [{ object, at: atEntry(given.path), leadsTo }] : []
   })

@@ -41,8 +41,8 @@ export function resolveFileFlag(
 }
 
 /** Without a policy, kube-apiserver does not read the kubeconfig of the webhook. */
-export const isFlagFileRead = (target: ServerContext, name: string): boolean =>
-  name !== 'audit-webhook-config-file' || target.server.incomplete || isServerFlagSet(target, 'audit-policy-file')
+export const isFlagFileRead = (context: ServerContext, name: string): boolean =>
+  name !== 'audit-webhook-config-file' || context.server.incomplete || isServerFlagSet(context, 'audit-policy-file')
 
 /** Whether a flag is set to something; "" switches a backend off. */
 export const isServerFlagSet = ({ flags }: ServerContext, name: string): boolean =>

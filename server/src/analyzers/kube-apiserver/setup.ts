@@ -33,24 +33,24 @@ export const createLogMount = (path: string): NewMount => ({
   readOnly: false,
 })
 
-export const addAuditPolicyFixes = (target: ServerContext): FixPlan[] =>
-  addMissing(target, `Use the audit policy ${POLICY_PATH}`, {
+export const addAuditPolicyFixes = (context: ServerContext): FixPlan[] =>
+  addMissing(context, `Use the audit policy ${POLICY_PATH}`, {
     arguments: { 'audit-policy-file': POLICY_PATH },
     mounts: [createPolicyMount(POLICY_PATH)],
   })
 
 /** The other flags of the log are only validated once it has a path. There is no fix that stops a running server. */
-export function addAuditLogFixes(target: ServerContext, version: Minor): FixPlan[] {
+export function addAuditLogFixes(context: ServerContext, version: Minor): FixPlan[] {
   const log = { name: 'audit-log-path', path: [], text: LOG_PATH, value: LOG_PATH }
-  if (validateAuditFlags(new Map(target.flags.given).set(log.name, log), version).length > 0) return []
-  return addMissing(target, `Write the audit log to ${LOG_PATH}`, {
+  if (validateAuditFlags(new Map(context.flags.given).set(log.name, log), version).length > 0) return []
+  return addMissing(context, `Write the audit log to ${LOG_PATH}`, {
     arguments: LOG_ARGUMENTS,
     mounts: [createLogMount(LOG_PATH)],
   })
 }
 
-export const setUpAuditingFixes = (target: ServerContext): FixPlan[] =>
-  addMissing(target, 'Set up audit logging', {
+export const setUpAuditingFixes = (context: ServerContext): FixPlan[] =>
+  addMissing(context, 'Set up audit logging', {
     arguments: { 'audit-policy-file': POLICY_PATH, ...LOG_ARGUMENTS },
     mounts: [createPolicyMount(POLICY_PATH), createLogMount(LOG_PATH)],
   })

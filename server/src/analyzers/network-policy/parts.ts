@@ -37,13 +37,13 @@ export function directionPlace(policy: NetworkPolicy, type: Direction): Place {
 
 /** Adds rules after the others. */
 export function appendNetworkRules(
-  target: Parameters<typeof hasDirectionSection>[0],
+  context: Parameters<typeof hasDirectionSection>[0],
   direction: Direction,
   values: Json[],
 ): Change[] {
-  const path = sectionPath(target.policy, direction)
-  if (rulesForDirection(target.policy, direction).length > 0)
+  const path = sectionPath(context.policy, direction)
+  if (rulesForDirection(context.policy, direction).length > 0)
     return values.map(value => ({ op: 'append', path, value }))
-  if (hasDirectionSection(target, direction)) return [{ op: 'set', path, value: values }]
-  return [{ op: 'insert', path: policySpecPath(target.policy), key: SECTIONS[direction], value: values }]
+  if (hasDirectionSection(context, direction)) return [{ op: 'set', path, value: values }]
+  return [{ op: 'insert', path: policySpecPath(context.policy), key: SECTIONS[direction], value: values }]
 }

@@ -15,17 +15,17 @@ export function selectorReferences(object: KubernetesObject, _: unknown, cluster
   const policy = object.memo(readLatestNetworkPolicy)
   const reference = (
     selector: LabelSelector | undefined,
-    labelsOf: (target: KubernetesObject) => Labels | undefined,
+    labelsOf: (referencedObject: KubernetesObject) => Labels | undefined,
   ): Reference[] => {
     if (!selector || selector.incomplete) return []
-    const leadsTo = (target: KubernetesObject) => {
-      const labels = labelsOf(target)
+    const leadsTo = (referencedObject: KubernetesObject) => {
+      const labels = labelsOf(referencedObject)
       return labels !== undefined && selectsLabels(selector, labels)
     }
     return [{ object, at: atEntry(selector.path), leadsTo }]
   }
-  const podsIn = (namespaces: LabelSelector | undefined) => (target: KubernetesObject) => {
-    const { namespace, labels } = target.memo(readWorkload) ?? {}
+  const podsIn = (namespaces: LabelSelector | undefined) => (referencedObject: KubernetesObject) => {
+    const { namespace, labels } = referencedObject.memo(readWorkload) ?? {}
     if (namespace === undefined) return undefined
     const isThere = namespaces
       ? selectsLabels(namespaces, cluster.namespaceLabels(namespace))
@@ -37,7 +37,7 @@ export function selectorReferences(object: KubernetesObject, _: unknown, cluster
       .flatMap(({ peers }) => peers)
       .flatMap(({ podSelector, namespaceSelector }) => [
         ...reference(podSelector, podsIn(namespaceSelector)),
-        ...reference(namespaceSelector, target => target.memo(readNamespace)?.labels),
+        ...reference(namespaceSelector, referencedObject => referencedObject.memo(readNamespace)?.labels),
       ]),
     ...reference(policy.podSelector, podsIn(undefined)),
   ]

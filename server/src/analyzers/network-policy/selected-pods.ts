@@ -10,9 +10,9 @@ import type { NetworkPolicyRule, Peer } from './model.ts'
 import type { PolicyInCluster } from './pod-policies.ts'
 
 /** Pods that the policy selects: those in the files, or else a made-up one with the labels of the selector. */
-export function selectedPods(target: PolicyInCluster): PodEndpoint[] {
-  const { policy, cluster } = target
-  const known = selectedWorkloads(target).filter(({ incomplete }) => !incomplete)
+export function selectedPods(context: PolicyInCluster): PodEndpoint[] {
+  const { policy, cluster } = context
+  const known = selectedWorkloads(context).filter(({ incomplete }) => !incomplete)
   if (known.length > 0) return known.map(cluster.memo(createEndpointCache))
   const namespace = namespaceOfPolicy(policy)
   const labels = minimalLabelsForSelector(policy.podSelector)
@@ -36,15 +36,15 @@ export const createEndpointCache = (cluster: ManifestCluster) =>
   })
 
 /** Pods for the selectors of a policy for administrators: those in the files, or else one with only the labels that they need. */
-export function samplePods(peer: Peer, target: PolicyInCluster): PodEndpoint[] {
+export function samplePods(peer: Peer, context: PolicyInCluster): PodEndpoint[] {
   const { podSelector, namespaceSelector } = peer
   if (!podSelector || !namespaceSelector) return []
-  const known = podsMatchingPeer(peer, target).filter(({ incomplete, hostNetwork }) => !incomplete && !hostNetwork)
-  if (known.length > 0) return known.map(target.cluster.memo(createEndpointCache))
+  const known = podsMatchingPeer(peer, context).filter(({ incomplete, hostNetwork }) => !incomplete && !hostNetwork)
+  if (known.length > 0) return known.map(context.cluster.memo(createEndpointCache))
   const matchLabels = minimalLabelsForSelector(namespaceSelector)
   const { namespace, namespaceLabels } = createOpenSamplePod(
     { namespaceSelector: { ...namespaceSelector, matchLabels } },
-    target.cluster,
+    context.cluster,
   )
   return [createPodEndpoint({ namespace, namespaceLabels, labels: minimalLabelsForSelector(podSelector), ports: [] })]
 }
@@ -65,18 +65,18 @@ export function minimalLabelsForSelector({ matchLabels, matchExpressions }: Labe
 /** Namespaces with workloads that a peer applies to; none if it does not select pods. */
 export function namespacesOfPeer(
   { podSelector, namespaceSelector, ipBlock }: Peer,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): readonly string[] {
-  const { policy, cluster, lookup } = target
+  const { policy, cluster, lookup } = context
   if (ipBlock || (!podSelector && !namespaceSelector)) return []
   return namespaceSelector ? findSelectedNamespaces(namespaceSelector, lookup, cluster) : [namespaceOfPolicy(policy)]
 }
 
 /** Workloads in the files that a peer selects. */
-export function podsMatchingPeer(peer: Peer, target: PolicyInCluster): readonly Workload[] {
+export function podsMatchingPeer(peer: Peer, context: PolicyInCluster): readonly Workload[] {
   const { podSelector } = peer
-  const { lookup, cluster } = target
-  const [first = [], ...others] = namespacesOfPeer(peer, target).map(name =>
+  const { lookup, cluster } = context
+  const [first = [], ...others] = namespacesOfPeer(peer, context).map(name =>
     podSelector ? lookup.workloads(name, podSelector) : cluster.workloadsIn(name),
   )
   // Usually there is one namespace, and its list can be long.
@@ -86,10 +86,10 @@ export function podsMatchingPeer(peer: Peer, target: PolicyInCluster): readonly 
 /** Workloads to which the ports of a rule apply: the selected ones for ingress, the peers for egress. */
 export function destinationsOfRule(
   { direction, peers }: NetworkPolicyRule,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): readonly Workload[] {
-  if (direction === 'Ingress') return selectedWorkloads(target)
-  return [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))]
+  if (direction === 'Ingress') return selectedWorkloads(context)
+  return [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, context)))]
 }
 
 /**

@@ -32,10 +32,10 @@ import { bucketResources, resolveBucketNames } from './sdewan/names.ts'
 export const ROLE_FORM: ListForm = { live: LIVE_PATTERN, grants: true, anyGroupSince: 0 }
 
 /** The lists of a role, for the rules that audit policies and roles share. */
-export function accessListsOfRole(target: RbacContext, minor: Minor): AccessLists<RuleResources> {
-  const inCore = reportedAsCoreGroup(target)
-  const others = once(() => listRulesOfRoleHolder(target))
-  const resources = listResourceRules(target).map(
+export function accessListsOfRole(context: RbacContext, minor: Minor): AccessLists<RuleResources> {
+  const inCore = reportedAsCoreGroup(context)
+  const others = once(() => listRulesOfRoleHolder(context))
+  const resources = listResourceRules(context).map(
     ({ role, rule }): RuleResources => ({
       role,
       rule,
@@ -57,8 +57,8 @@ export function accessListsOfRole(target: RbacContext, minor: Minor): AccessList
     {
       ...ROLE_FORM,
       resources,
-      identities: identitiesOf(target),
-      repeatable: () => repeatable(target, lists.memo(findFaultyRoleRules)),
+      identities: identitiesOf(context),
+      repeatable: () => repeatable(context, lists.memo(findFaultyRoleRules)),
     },
     minor,
   )
@@ -75,8 +75,8 @@ const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: Po
 const hasWrites = (verbs: readonly string[]): boolean => !verbs.every(isReadVerb)
 
 /** Without the lists of rules with mistakes, which have to be corrected first. */
-function* repeatable(target: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {
-  for (const { rule } of listUntemplatedRules(target).filter(({ rule }) => !faulty.has(rule))) {
+function* repeatable(context: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {
+  for (const { rule } of listUntemplatedRules(context).filter(({ rule }) => !faulty.has(rule))) {
     for (const list of RULE_LISTS) {
       const patternsFor = (item: string) => [
         ...(list === 'resourceNames' ? [] : ['*']),
@@ -85,7 +85,7 @@ function* repeatable(target: RbacContext, faulty: ReadonlySet<PolicyRule>): Gene
       yield { path: [...rule.path, list], items: rule[list], incomplete: false, patternsFor }
     }
   }
-  const { model } = target
+  const { model } = context
   if (!isBindingModel(model)) return
   const items = model.subjects.map(subject => {
     const { kind, name, namespace } = subject
@@ -110,10 +110,10 @@ const identitiesOf = ({ model }: RbacContext): Identity[] =>
   })
 
 /** The resources of the guarded group that sdewan/rules-disagree reports if a rule lists them in the core group. */
-function reportedAsCoreGroup(target: RbacContext): ReadonlySet<string> {
-  const names = resolveBucketNames(target.context.bucketPermission)
-  const annotation = readBucketAnnotation(target.object, names.annotation)
+function reportedAsCoreGroup(context: RbacContext): ReadonlySet<string> {
+  const names = resolveBucketNames(context.context.bucketPermission)
+  const annotation = readBucketAnnotation(context.object, names.annotation)
   return new Set(
-    isRoleModel(target.model) && hasLabelPermission({ annotation, target, names }) ? bucketResources(names) : [],
+    isRoleModel(context.model) && hasLabelPermission({ annotation, context, names }) ? bucketResources(names) : [],
   )
 }

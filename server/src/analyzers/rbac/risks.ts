@@ -97,7 +97,7 @@ function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
   const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = rule
   if (verbs.length * (apiGroups.length * resources.length + nonResourceURLs.length) > INPUT_LIMITS.comparedPermissions)
     return false
-  const targets = [
+  const requestTargets = [
     ...nonResourceURLs.map(url => ({ apiGroups: [], resources: [], resourceNames: [], nonResourceURLs: [url] })),
     ...apiGroups.flatMap(group =>
       resources.map(resource => ({
@@ -109,7 +109,7 @@ function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
     ),
   ]
   return verbs.every(verb =>
-    targets.every(target => rules.some(otherRule => roleRuleCovers(otherRule, { ...rule, ...target, verbs: [verb] }))),
+    requestTargets.every(requestTarget => rules.some(otherRule => roleRuleCovers(otherRule, { ...rule, ...requestTarget, verbs: [verb] }))),
   )
 }
 

@@ -13,16 +13,16 @@ type Decoded = string | number | boolean | null | Decoded[] | { [key: string]: D
  * undefined for null.
  */
 export function toDecodedJson(node: Node | undefined, schema: Schema): Decoded | undefined {
-  const target = deref(node)
+  const resolved = deref(node)
   const [type] = schema.type
-  if (target?.type === 'sequence') {
+  if (resolved?.type === 'sequence') {
     const { items } = schema
-    if (!items || target.items.length === 0) return undefined
-    return target.items.map(item => toDecodedJson(item.value, items) ?? zero(items))
+    if (!items || resolved.items.length === 0) return undefined
+    return resolved.items.map(item => toDecodedJson(item.value, items) ?? zero(items))
   }
-  if (target?.type !== 'mapping') return type === 'object' || type === 'array' ? undefined : scalarOf(target?.value)
+  if (resolved?.type !== 'mapping') return type === 'object' || type === 'array' ? undefined : scalarOf(resolved?.value)
   const { properties, additionalProperties: values } = schema
-  const entries = fieldsOf(target).all.flatMap(({ key, value }): [string, Decoded][] => {
+  const entries = fieldsOf(resolved).all.flatMap(({ key, value }): [string, Decoded][] => {
     const field = properties ? (Object.hasOwn(properties, key) ? properties[key] : undefined) : values || undefined
     if (!field || field.readOnly) return []
     const decodedValue = toDecodedJson(value, field)

@@ -17,7 +17,7 @@ import { listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from '.
 import type { Reference } from './references.ts'
 
 /** A file or folder that a reference leads to. */
-export interface Target {
+export interface ReferencedPath {
   path: string
   reference: Reference
   /** The URI of the file that has the reference. */
@@ -26,7 +26,7 @@ export interface Target {
 }
 
 /** All that the current files lead to, the most specific first. If a change removes a reference, the file that had it has changed. */
-export function followFileReferences(versions: ReadVersions): Target[] {
+export function followFileReferences(versions: ReadVersions): ReferencedPath[] {
   const { after, baseline, findReferences } = versions
   // An ignored file can matter only because something names it.
   const searched = after.ignored.length + versions.before.ignored.length === 0 ? after.paths : []
@@ -35,14 +35,14 @@ export function followFileReferences(versions: ReadVersions): Target[] {
   const charts = after.groups.flatMap(group => group.around.filter(({ uri }) => isChartFile(uri)))
   const referrers: SourceText[] = [...texts, ...charts.map(file => ({ uri: file.uri, text: file.text() }))]
   const visited = new Set(texts.map(({ path }) => path))
-  const targets = new Map<string, Target>()
+  const referencedPaths = new Map<string, ReferencedPath>()
   const pathsOf = createPathFinder(versions)
   function follow(reference: Reference, referrer: string): void {
     const origin = dirname(resolve(baseline.cwd, referrer))
     for (const path of pathsOf(reference, origin)) {
-      if (targets.has(path) || searched.some(folder => isPathWithin(folder, path))) continue
+      if (referencedPaths.has(path) || searched.some(folder => isPathWithin(folder, path))) continue
       const files = filesReadAt(path, origin, versions)
-      targets.set(path, { path, reference, referrer, files })
+      referencedPaths.set(path, { path, reference, referrer, files })
       for (const file of files) {
         if (!file.problem && !visited.has(file.path)) referrers.push(...referrerAt(file.path, versions))
         visited.add(file.path)
@@ -50,11 +50,11 @@ export function followFileReferences(versions: ReadVersions): Target[] {
     }
   }
   for (const referrer of referrers) for (const reference of findReferences(referrer)) follow(reference, referrer.uri)
-  return [...targets.values()].sort((a, b) => b.path.length - a.path.length)
+  return [...referencedPaths.values()].sort((a, b) => b.path.length - a.path.length)
 }
 
 /** Finds the references in the current files that name one of these paths, whatever its name is. */
-export function findReferencesToFiles(paths: readonly string[], versions: ReadVersions): Target[] {
+export function findReferencesToFiles(paths: readonly string[], versions: ReadVersions): ReferencedPath[] {
   if (paths.length === 0) return []
   const pathsOf = createPathFinder(versions)
   const wanted = new Set(paths)
@@ -87,7 +87,7 @@ function createPathFinder({ after, baseline }: ReadVersions): (reference: Refere
 }
 
 /** A kustomization decides what is read in its folder. */
-function filesReadAt(path: string, origin: string, versions: ReadVersions): Target['files'] {
+function filesReadAt(path: string, origin: string, versions: ReadVersions): ReferencedPath['files'] {
   if (!VERSIONS.some(version => exists(versions[version].reader.tree, path))) return []
   const problem = versions.after.reader.checkPath(path, origin)
   if (problem) return [{ path, problem }]

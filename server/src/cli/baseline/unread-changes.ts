@@ -23,7 +23,7 @@ import {
   relativeUriOfPath,
 } from './both-versions.ts'
 import { listOtherChangedPaths } from './changed-paths.ts'
-import { findReferencesToFiles, followFileReferences, type Target } from './follow-references.ts'
+import { findReferencesToFiles, followFileReferences, type ReferencedPath } from './follow-references.ts'
 import { explainUnreadObjects } from './unread-objects.ts'
 
 /** A file that may have changed unnoticed. Its path is absolute. */
@@ -38,25 +38,25 @@ interface Candidate {
 
 export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
   const { cwd } = versions.baseline
-  const targets = followFileReferences(versions)
+  const referencedPaths = followFileReferences(versions)
   const isInSnapshots = createSnapshotCheck(versions)
   const otherPaths = listOtherChangedPaths(versions, isInSnapshots)
   const candidates = [
     ...otherPaths.filter(isJsonnetFile).map(path => ({ path, reason: 'is Jsonnet and is not built' })),
     ...ignoredFiles(versions),
     ...unreadFiles(versions),
-    ...targets.flatMap(referencedFiles),
+    ...referencedPaths.flatMap(referencedFiles),
     ...findReferencesToFiles(otherPaths, versions).flatMap(referencedFiles),
   ]
   // The other searches can skip further folders, so this one comes last.
   const skipped = filesInSkippedFolders(versions)
   const changed = [
-    ...unseenChanges(targets, versions),
+    ...unseenChanges(referencedPaths, versions),
     ...[...candidates, ...skipped].filter(
       candidate => !isInSnapshots(candidate.path) && hasChanged(candidate, versions),
     ),
     ...keepReadInOneVersion(skipped, versions).filter(candidate => hasChanged(candidate, versions)),
-    ...changedSubmodules(targets, versions),
+    ...changedSubmodules(referencedPaths, versions),
   ]
   return distinctBy(changed, ({ path }) => path).map(({ path, reason }) => ({
     uri: relativeUriOfPath(path, cwd),
@@ -104,10 +104,10 @@ function keepReadInOneVersion(candidates: readonly Candidate[], versions: ReadVe
 }
 
 /** Finds the changed files that can matter, and that the checkout does not have as they are committed. */
-function unseenChanges(targets: readonly Target[], versions: ReadVersions): Candidate[] {
+function unseenChanges(referencedPaths: readonly ReferencedPath[], versions: ReadVersions): Candidate[] {
   const { after, baseline } = versions
   const toRealPath = (path: string) => realPathOf(baseline.tree, path)
-  const folders = [...after.paths, ...targets.map(({ path }) => path)].map(toRealPath)
+  const folders = [...after.paths, ...referencedPaths.map(({ path }) => path)].map(toRealPath)
   const inputs = after.groups.flatMap(({ files, around }) => [
     ...files,
     ...around.filter(({ uri }) => isReadInFolder(resolve(baseline.cwd, uri), versions)),
@@ -121,15 +121,15 @@ function unseenChanges(targets: readonly Target[], versions: ReadVersions): Cand
     .map(({ path, reason }) => ({ path: resolve(baseline.cwd, relative(realCwd, path)), reason }))
 }
 
-function changedSubmodules(targets: readonly Target[], { after, baseline }: ReadVersions): Candidate[] {
-  const places = [...after.paths, ...targets.map(({ path }) => path)]
+function changedSubmodules(referencedPaths: readonly ReferencedPath[], { after, baseline }: ReadVersions): Candidate[] {
+  const places = [...after.paths, ...referencedPaths.map(({ path }) => path)]
   return baseline
     .findChangedSubmodules()
     .filter(submodule => places.some(place => isPathWithin(place, submodule) || isPathWithin(submodule, place)))
     .map(path => ({ path, reason: 'is a submodule that is not checked out' }))
 }
 
-const referencedFiles = ({ reference, referrer, files }: Target): Candidate[] =>
+const referencedFiles = ({ reference, referrer, files }: ReferencedPath): Candidate[] =>
   files.map(({ path, problem }) => ({
     path,
     problem,

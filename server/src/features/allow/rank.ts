@@ -43,17 +43,17 @@ export function countOpenings({ permissions, connections }: Diff): number {
  */
 export function opensMoreThan(values: VerifiedEdit, ofObject: VerifiedEdit, requests: readonly Request[]): boolean {
   const { permissions, connections } = values.alsoOpens
-  const targetsOfObject = new Set(ofObject.alsoOpens.permissions.flatMap(listTargets))
+  const permissionKeysOfObject = new Set(ofObject.alsoOpens.permissions.flatMap(listPermissionKeys))
   const furtherPermissions = permissions.filter(change => !isOnRequestedResources(change, requests))
   return (
-    furtherPermissions.flatMap(listTargets).some(target => !targetsOfObject.has(target)) ||
+    furtherPermissions.flatMap(listPermissionKeys).some(permissionKey => !permissionKeysOfObject.has(permissionKey)) ||
     countOpenings({ ...values.alsoOpens, permissions: [], connections }) >
       countOpenings({ ...ofObject.alsoOpens, permissions: [] })
   )
 }
 
 /** Whose permission it is, where, and on what: "ServiceAccount shop/web shop pods". */
-const listTargets = ({ subject, namespace, rule }: PermissionChange): string[] =>
+const listPermissionKeys = ({ subject, namespace, rule }: PermissionChange): string[] =>
   (rule.resources ?? rule.nonResourceURLs ?? ['']).map(
     resource => `${subject.kind} ${subject.namespace}/${subject.name} ${namespace} ${withoutSubresource(resource)}`,
   )

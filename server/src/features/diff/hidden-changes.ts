@@ -82,10 +82,10 @@ function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVa
   })
   const switched = yield* mapTask(mergeVariants(coverages.flatMap(({ renderings }) => renderings)), function* (values) {
     const pair = yield* renderVariant(snapshots, charts, values)
-    return { ...pair, place: values.targets[0] && toChangedLine(values.targets[0]) }
+    return { ...pair, place: values.targetStatements[0] && toChangedLine(values.targetStatements[0]) }
   })
-  const missed = listFirstMissOfEachFile(coverages).map(({ target, cause }): NotCompared => {
-    const { path, line } = toChangedLine(target)
+  const missed = listFirstMissOfEachFile(coverages).map(({ targetStatement, cause }): NotCompared => {
+    const { path, line } = toChangedLine(targetStatement)
     return {
       deployment,
       reason: `${path}:${line}, ${MISS_REASONS[cause]}`,
@@ -111,7 +111,7 @@ function listFirstMissOfEachFile(coverages: readonly ChangeCoverage[]): ChangeCo
   const missed = coverages
     .flatMap(coverage => coverage.missed)
     .toSorted((a, b) => Number(a.cause === 'values') - Number(b.cause === 'values'))
-  return distinctBy(missed, ({ target }) => target.file.path)
+  return distinctBy(missed, ({ targetStatement }) => targetStatement.file.path)
 }
 
 /** Both versions of a chart often need the same values, which are then compared once. */

@@ -85,9 +85,9 @@ function isSetInFiles({ path, text }: ReleaseVariant['assignments'][number], { f
 
 /** `text` is in the syntax of --set, where "{a}" is a list. */
 function hasValue(node: Node | undefined, text: string): boolean {
-  const target = deref(node)
-  if (target?.type === 'sequence') return listScalarTexts(target).some(item => `{${item}}` === text)
-  return target?.type === 'scalar' && String(target.value) === text
+  const resolved = deref(node)
+  if (resolved?.type === 'sequence') return listScalarTexts(resolved).some(item => `{${item}}` === text)
+  return resolved?.type === 'scalar' && String(resolved.value) === text
 }
 
 /** Whether a network policy prints a placeholder that was invented for a label. Its connections then concern no real pods. */

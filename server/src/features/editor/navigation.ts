@@ -51,8 +51,8 @@ export function navigationAt(
   const origin = (deployed ? findObjectsFromDocument(deployed, outer) : enclosing)
     .flatMap(referencesOf)
     .find(isAtCursor)
-  const targets = origin ? allObjects.filter(origin.leadsTo) : enclosing.slice(-1)
-  const definitions = targets.map(object => ({
+  const referencedObjects = origin ? allObjects.filter(origin.leadsTo) : enclosing.slice(-1)
+  const definitions = referencedObjects.map(object => ({
     object,
     at: atValue([...object.path, ...(fieldOf(object.root, 'metadata') ? ['metadata', 'name'] : ['kind'])]),
   }))
@@ -64,7 +64,7 @@ export function navigationAt(
       allObjects
         .filter(object => object.uri === (uri ?? object.uri))
         .flatMap(referencesOf)
-        .filter(({ leadsTo }) => targets.some(leadsTo)),
+        .filter(({ leadsTo }) => referencedObjects.some(leadsTo)),
     objects: allObjects,
   }
 }

@@ -40,7 +40,7 @@ export const listMarkers = ({ files, nameOf }: Snapshot): LocatedMarker[] =>
 export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
   const effective = snapshot.memo(listMarkers).filter(({ marker }) => isEffectiveMarker(marker))
   if (effective.length === 0) return []
-  const byFile = groupBy(effective, ({ file, marker }) => JSON.stringify([file.path, marker.target]))
+  const byFile = groupBy(effective, ({ file, marker }) => JSON.stringify([file.path, marker.role]))
   const markerFiles = Array.from(byFile.values(), markers => ({ markers, rules: rulesOfMarkers(markers) }))
   const files = [...snapshot.files.values()].toSorted((a, b) => a.path.length - b.path.length)
   const runsGenerator = once(() => files.some(file => /controller-(?:gen|tools)\b/.test(file.text())))
@@ -63,7 +63,7 @@ function withWholePackages(
   roles: readonly GeneratedRole[],
   effective: readonly LocatedMarker[],
 ): GeneratedRole {
-  const packageOf = ({ file, marker }: LocatedMarker) => JSON.stringify([resolvePath(file.uri, '..'), marker.target])
+  const packageOf = ({ file, marker }: LocatedMarker) => JSON.stringify([resolvePath(file.uri, '..'), marker.role])
   const shared = new Set(roles.flatMap(rival => (rival === generated ? [] : rival.markers.map(packageOf))))
   const packages = new Set(generated.markers.map(packageOf).filter(name => !shared.has(name)))
   const markers = effective.filter(located => generated.markers.includes(located) || packages.has(packageOf(located)))

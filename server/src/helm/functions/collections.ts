@@ -47,14 +47,14 @@ function slice(list: List, [start = 0n, end = BigInt(list.length)]: readonly big
 }
 
 /** mergo 1.0: without `overwrite`, only empty values are replaced. Maps of `source` are shared, not copied. */
-function merge(target: Dict, source: Dict, overwrite: boolean): Dict {
+function merge(destination: Dict, source: Dict, overwrite: boolean): Dict {
   spendEntries(source)
   for (const [key, item] of source) {
-    const targetValue = target.get(key)?.value ?? null
+    const targetValue = destination.get(key)?.value ?? null
     if (isDict(targetValue) && isDict(item.value) && merge(targetValue, item.value, overwrite).size > 0) continue
-    if (overwrite || (item.value !== null && !isTruthy(targetValue))) target.set(key, item)
+    if (overwrite || (item.value !== null && !isTruthy(targetValue))) destination.set(key, item)
   }
-  return target
+  return destination
 }
 
 function dict(values: readonly Value[]): Dict {
@@ -135,11 +135,11 @@ export const COLLECTION_FUNCTIONS: Functions = {
   pick: defineFunction('ds*', (dict, keys) => filterKeys(dict, keys, true)),
   omit: defineFunction('ds*', (dict, keys) => filterKeys(dict, keys, false)),
   dig: defineFunction('a*', dig),
-  merge: defineFunction('dd*', (target, sources) =>
-    sources.reduce((merged, source) => merge(merged, source, false), target),
+  merge: defineFunction('dd*', (destination, sources) =>
+    sources.reduce((merged, source) => merge(merged, source, false), destination),
   ),
-  mergeOverwrite: defineFunction('dd*', (target, sources) =>
-    sources.reduce((merged, source) => merge(merged, source, true), target),
+  mergeOverwrite: defineFunction('dd*', (destination, sources) =>
+    sources.reduce((merged, source) => merge(merged, source, true), destination),
   ),
   deepCopy: defineFunction('a', value =>
     value === null ? failRendering('deepCopy cannot copy nil') : copyItem({ value }).value,

@@ -100,8 +100,8 @@ function readSlowly(line: string, names: ReadonlySet<string>): string | undefine
     const request = readAuditEventRequest(event)
     if (event.kind !== 'Event' || !event.apiVersion.startsWith('audit.k8s.io/') || 'misread' in request) return ''
     const { labels, actingAs, path, ...rest } = request
-    const target = request.resource === undefined ? { path } : { name: nameIn(names, request.name) }
-    const known = { level: event.level, stage: event.stage, request: { ...rest, ...target } }
+    const requestTarget = request.resource === undefined ? { path } : { name: nameIn(names, request.name) }
+    const known = { level: event.level, stage: event.stage, request: { ...rest, ...requestTarget } }
     return Buffer.from(JSON.stringify(known)).toString('latin1')
   } catch {
     return ''

@@ -14,13 +14,13 @@ export const NODES = 'system:nodes'
 
 export function originOfRequest(request: ApiRequest): Origin {
   const { user, groups, verb, apiGroup, resource, subresource, path } = normalizeRequest(request)
-  const target = { apiGroup, resource, subresource, path: resource === '' ? path : '' }
-  return { user: groups.includes(NODES) ? NODES : user, verb, ...target }
+  const requestTarget = { apiGroup, resource, subresource, path: resource === '' ? path : '' }
+  return { user: groups.includes(NODES) ? NODES : user, verb, ...requestTarget }
 }
 
-export const describeLogSource = ({ user, verb, events, bytes, ...target }: Source): LogSource => ({
+export const describeLogSource = ({ user, verb, events, bytes, ...requestTarget }: Source): LogSource => ({
   ...(user !== undefined && { user }),
-  ...{ verb, target: target.resource === '' ? target.path : formatResource(target), events, bytes },
+  ...{ verb, requestTarget: requestTarget.resource === '' ? requestTarget.path : formatResource(requestTarget), events, bytes },
 })
 
 export const byBytesDescending = (a: LogVolume, b: LogVolume): number => b.bytes - a.bytes

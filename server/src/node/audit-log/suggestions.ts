@@ -25,8 +25,8 @@ export function suggestAuditRules(
       .map(({ request }) => toApiRequest(request)),
     ...ownRequests,
   ]
-  const targets = new Set(kept.map(request => targetOf(originOfRequest(request))))
-  const routine = logged.filter(source => isRoutine(source) && !targets.has(targetOf(source)))
+  const requestTargets = new Set(kept.map(request => targetOf(originOfRequest(request))))
+  const routine = logged.filter(source => isRoutine(source) && !requestTargets.has(targetOf(source)))
   const groups = groupBy(routine, ({ user, apiGroup, resource, subresource, path }) =>
     JSON.stringify([user, apiGroup, resource, subresource, path]),
   )

@@ -44,9 +44,9 @@ export function logCoverageInWords(log: LogCoverage): LogWords {
       },
       ...row.sources
         .filter(({ bytes }) => bytes >= log.bytes * SMALLEST_SHARE)
-        .map(({ verb, target, user, ...size }) => {
+        .map(({ verb, requestTarget, user, ...size }) => {
           const who = user === undefined ? 'without a user' : `by ${user}`
-          return { ...amounts(size), what: `${verb} ${target} ${who}`, level: '' }
+          return { ...amounts(size), what: `${verb} ${requestTarget} ${who}`, level: '' }
         }),
     ]),
     notes: notesOn(log),

@@ -19,8 +19,8 @@ const ROOT: TreeEntry = { type: 'folder', path: '', id: '', size: 0 }
 const parentOf = (path: string): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
 
 /** Replaces each link with its target. `targets` has the text of each link. Throws if a link leaves the repository. */
-export function resolveLinks(entries: readonly TreeEntry[], targets: ReadonlyMap<string, string>): ResolvedTree {
-  const resolve = createLinkResolver(entries, targets)
+export function resolveLinks(entries: readonly TreeEntry[], linkTargets: ReadonlyMap<string, string>): ResolvedTree {
+  const resolve = createLinkResolver(entries, linkTargets)
   const childrenByFolder = groupBy(entries, ({ path }) => parentOf(path))
   const tree: ResolvedTree = { files: entries.filter(({ type }) => type === 'file'), brokenLinks: [] }
   let linkedEntries = 0
@@ -39,8 +39,8 @@ export function resolveLinks(entries: readonly TreeEntry[], targets: ReadonlyMap
     // A link to a folder that contains the link is followed once. More rounds would only repeat the same files.
     if (followedLinks.includes(link)) return
     validateChain(link, followedLinks.length)
-    const target = resolve(link)
-    if (target) copy(target, path, [...followedLinks, link])
+    const linkTarget = resolve(link)
+    if (linkTarget) copy(linkTarget, path, [...followedLinks, link])
     else tree.brokenLinks.push(path)
   }
 
@@ -49,7 +49,7 @@ export function resolveLinks(entries: readonly TreeEntry[], targets: ReadonlyMap
 }
 
 /** Returns a function that finds the file or folder at the end of a link. As on a disk, ".." applies after links. */
-function createLinkResolver(entries: readonly TreeEntry[], targets: ReadonlyMap<string, string>) {
+function createLinkResolver(entries: readonly TreeEntry[], linkTargets: ReadonlyMap<string, string>) {
   const entriesByPath = new Map([ROOT, ...entries].map(entry => [entry.path, entry]))
   const results = new Map<TreeEntry, TreeEntry | undefined>()
 
@@ -67,10 +67,10 @@ function createLinkResolver(entries: readonly TreeEntry[], targets: ReadonlyMap<
     validateChain(link, depth)
     // A loop comes back to this link, and then finds no target.
     results.set(link, undefined)
-    const target = targets.get(link.path) ?? ''
-    if (target.startsWith('/')) throw createOutsideError(link)
+    const linkTarget = linkTargets.get(link.path) ?? ''
+    if (linkTarget.startsWith('/')) throw createOutsideError(link)
     let current = entriesByPath.get(parentOf(link.path))
-    for (const name of target.split('/')) {
+    for (const name of linkTarget.split('/')) {
       const next = current?.type === 'folder' ? step(current, name, link) : undefined
       current = next?.type === 'link' ? resolve(next, depth + 1) : next
     }

@@ -22,8 +22,8 @@ export async function downloadRepository(repository: RemoteRepository, isolation
   const listing = await git(['ls-tree', '-r', '-t', '-z', '--long', 'FETCH_HEAD^{commit}'])
   const entries = parseTreeListing(listing.toString())
   const linkContents = await readTreeFiles(git, selectLinks(entries))
-  const targets = new Map(Array.from(linkContents, ([path, content]) => [path, content.toString()]))
-  const { files, brokenLinks } = resolveLinks(entries, targets)
+  const linkTargets = new Map(Array.from(linkContents, ([path, content]) => [path, content.toString()]))
+  const { files, brokenLinks } = resolveLinks(entries, linkTargets)
   return readTreeFiles(git, selectFilesForBuilds(files, brokenLinks))
 }
 

@@ -37,10 +37,10 @@ function createStagingFolder(folder: string): string {
   return mkdtempSync(join(incomplete, 'entry-'))
 }
 
-function writeFiles(target: string, files: EntryFiles): void {
+function writeFiles(linkTarget: string, files: EntryFiles): void {
   for (const [path, content] of files) {
-    mkdirSync(dirname(join(target, path)), { recursive: true })
-    writeFileSync(join(target, path), content, { flag: 'wx', mode: 0o444 })
+    mkdirSync(dirname(join(linkTarget, path)), { recursive: true })
+    writeFileSync(join(linkTarget, path), content, { flag: 'wx', mode: 0o444 })
   }
 }
 

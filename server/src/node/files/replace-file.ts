@@ -26,20 +26,20 @@ import { describeSystemError, readRegularFile } from './read-file.ts'
  * that its folder gives to new files.
  */
 export function replaceFile(path: string, before: Buffer, after: Buffer): void {
-  const target = realpathSync(path)
-  const stats = statSync(target)
+  const linkTarget = realpathSync(path)
+  const stats = statSync(linkTarget)
   if (stats.nlink > 1) throw new Error('it has several hard links, and the others would keep the old content')
   // A rename asks for the right to write to the folder only.
-  accessSync(target, constants.W_OK)
-  const temporary = join(dirname(target), `.whichrule-${randomBytes(8).toString('hex')}.tmp`)
+  accessSync(linkTarget, constants.W_OK)
+  const temporary = join(dirname(linkTarget), `.whichrule-${randomBytes(8).toString('hex')}.tmp`)
   try {
     writeNew(temporary, after, stats)
-    const now = readRegularFile(target, INPUT_LIMITS.namedFileBytes)
+    const now = readRegularFile(linkTarget, INPUT_LIMITS.namedFileBytes)
     // Two links in a folder can lead to one file.
     if (now.equals(after)) return
     if (!now.equals(before)) throw new Error('it has changed since it was read')
     // On Windows this fails while another program has the file open without sharing it.
-    renameSync(temporary, target)
+    renameSync(temporary, linkTarget)
   } finally {
     rmSync(temporary, { force: true })
   }

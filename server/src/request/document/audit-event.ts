@@ -23,7 +23,7 @@ export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {
   const url = parseRequestUrl(uri)
   const path = 'error' in url ? uri : url.path
   const labels = labelsSent(event, verb)
-  const target = isRequestMapping(event.objectRef)
+  const eventObject = isRequestMapping(event.objectRef)
     ? readEventObject(event.objectRef, verb, uri)
     : { isResourceRequest: false }
   const acting = readObjectField(event, 'impersonatedUser')
@@ -31,7 +31,7 @@ export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {
   const actingAs = name === '' ? {} : { actingAs: { name, groups: readTextListField(acting, 'groups') } }
   const wasDenied = readTextField(readObjectField(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
   const outcome = { ...(wasDenied && { wasDenied }), ...(!wasDenied && hasPassed(event) && { wasAllowed: true }) }
-  return { ...user, ...actingAs, verb, path, ...target, ...(labels && { labels }), ...outcome }
+  return { ...user, ...actingAs, verb, path, ...eventObject, ...(labels && { labels }), ...outcome }
 }
 
 /** An event of the stage RequestReceived has no status yet. */

@@ -59,8 +59,8 @@ const createOr = (verb: string): RequestSteps => `get ., *${verb} . (if ${EXISTS
  * Before 1.35, kubectl lists the object first, and repeats that if the watch is denied. Later versions get the current state
  * from the watch (WatchListClient of client-go).
  */
-const waitFor = (target: string, mark = ''): RequestSteps =>
-  `list ${target} (before 1.35), ${mark}?watch ${target} (before 1.35), ${mark}watch ${target} (since 1.35)`
+const waitFor = (requestTarget: string, mark = ''): RequestSteps =>
+  `list ${requestTarget} (before 1.35), ${mark}?watch ${requestTarget} (before 1.35), ${mark}watch ${requestTarget} (since 1.35)`
 
 const WAIT = `read ., ${waitFor('.', '*')}`
 

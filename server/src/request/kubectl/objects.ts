@@ -85,8 +85,8 @@ export interface LineObject extends NamedTarget {
   body?: RequestBody | undefined
 }
 
-const singleObject = (target: NamedTarget, name: string): LineObject => ({ ...target, name, many: false })
-const manyOf = (target: NamedTarget): LineObject => ({ ...target, name: '', many: true })
+const singleObject = (namedTarget: NamedTarget, name: string): LineObject => ({ ...namedTarget, name, many: false })
+const manyOf = (namedTarget: NamedTarget): LineObject => ({ ...namedTarget, name: '', many: true })
 
 /** The objects of a line with the command `words`; `end` is the end of the line. */
 export function parseKubectlObjects(
@@ -124,10 +124,10 @@ function typed(
   if (!first) return requestProblem(end, `A resource is missing. Example: kubectl ${command} pods.`)
   if (first.text.includes('/')) return slashed(words, find)
   const types = first.text.split(',').flatMap(type => (type === 'all' ? ALL : [type]))
-  const targets = types.filter(type => type !== '').map(type => resolveResourceName(type, find))
-  if (targets.length * more.length > INPUT_LIMITS.commandObjects) return requestProblem(first.offset, TOO_MANY)
-  return targets.flatMap(target =>
-    more.length === 0 ? [manyOf(target)] : more.map(({ text }) => singleObject(target, text)),
+  const namedTargets = types.filter(type => type !== '').map(type => resolveResourceName(type, find))
+  if (namedTargets.length * more.length > INPUT_LIMITS.commandObjects) return requestProblem(first.offset, TOO_MANY)
+  return namedTargets.flatMap(namedTarget =>
+    more.length === 0 ? [manyOf(namedTarget)] : more.map(({ text }) => singleObject(namedTarget, text)),
   )
 }
 
@@ -206,8 +206,8 @@ function ofFiles(
 }
 
 function ofFile({ apiGroup, kind, name, namespace, labels, body }: FileObject): LineObject {
-  const target = resourceOfKind(apiGroup, kind)
-  return { ...singleObject(target, name), labels, body, ...(namespace !== '' && { namespace }) }
+  const namedTarget = resourceOfKind(apiGroup, kind)
+  return { ...singleObject(namedTarget, name), labels, body, ...(namespace !== '' && { namespace }) }
 }
 
 function typeInFileName(path: string): string | undefined {

@@ -70,16 +70,16 @@ function requestOf(
   if (usual === undefined) return undefined
   const place = requestNamespace(how, about, line)
   if (what === '..' && (place === '' || place === 'default')) return undefined
-  const target =
+  const requestTarget =
     what === '..'
       ? { ...parseKubectlObject(`namespaces/${place}`), subresource: '' }
       : commandTarget(what, how, about, line)
-  const { apiGroup, resource, subresource, labels } = target
+  const { apiGroup, resource, subresource, labels } = requestTarget
   const webSocketSince = WEB_SOCKET_SINCE.get(subresource)
   const verb = usual === 'get' && webSocketSince && line.version < webSocketSince ? 'create' : usual
   // The name of a new object is only in the body.
-  const name = isSent && verb === 'create' && subresource === '' ? '' : target.name
-  const namespace = namespaceFor(target, verb, name, place)
+  const name = isSent && verb === 'create' && subresource === '' ? '' : requestTarget.name
+  const namespace = namespaceFor(requestTarget, verb, name, place)
   return {
     ...{ ...line.user, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name },
     ...(how.includes('-A') && verb !== 'list' && { hasUnknownNamespace: true }),
@@ -134,7 +134,7 @@ function requestNamespace(how: readonly string[], about: LineObject | undefined,
 }
 
 /** The namespace of a request for one Namespace is its own name, but a list or watch of it has none. */
-function namespaceFor(target: NamedTarget, verb: string, name: string, namespace: string): string {
-  if (target.apiGroup === '' && target.resource === 'namespaces') return verb === 'list' || verb === 'watch' ? '' : name
-  return target.namespaced ? namespace : ''
+function namespaceFor(namedTarget: NamedTarget, verb: string, name: string, namespace: string): string {
+  if (namedTarget.apiGroup === '' && namedTarget.resource === 'namespaces') return verb === 'list' || verb === 'watch' ? '' : name
+  return namedTarget.namespaced ? namespace : ''
 }

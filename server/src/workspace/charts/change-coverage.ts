@@ -20,7 +20,7 @@ import {
 export interface ChangeCoverage {
   renderings: ReleaseVariant[]
   /** The changed statements that no rendering shows. A statement can be listed for several causes. */
-  missed: { target: PlacedStatement; cause: MissCause }[]
+  missed: { targetStatement: PlacedStatement; cause: MissCause }[]
 }
 
 /** A further rendering of a release: with more values, as an upgrade, or both. */
@@ -39,7 +39,7 @@ export type MissCause = 'cluster' | 'failure' | 'values'
 const PLAIN_UPGRADE: ReleaseVariant = {
   set: [],
   assignments: [],
-  targets: [],
+  targetStatements: [],
   isMadeUp: false,
   enablesTarget: true,
   isUpgrade: true,
@@ -58,21 +58,21 @@ export function* coverChanges(
     coverRelease(changed, chart, upgrade),
   )
   const coverages = [install, ...upgrades]
-  const unreached = install.unreached.filter(target => upgrades.every(({ unreached }) => unreached.includes(target)))
+  const unreached = install.unreached.filter(targetStatement => upgrades.every(({ unreached }) => unreached.includes(targetStatement)))
   const ofCluster = [
     ...coverages.flatMap(({ decidedByCluster }) => decidedByCluster),
     ...listStatementsBeyondValues(changed, unreached),
   ]
   const failedTemplates = new Set(gaps.map(failedTemplateOf))
-  const isInFailedTemplate = (target: PlacedStatement) =>
-    listAccessSites(target, changed.graph).some(({ file }) => failedTemplates.has(file.text()))
+  const isInFailedTemplate = (targetStatement: PlacedStatement) =>
+    listAccessSites(targetStatement, changed.graph).some(({ file }) => failedTemplates.has(file.text()))
   return {
     renderings: [...(needsUpgrade ? [PLAIN_UPGRADE] : []), ...coverages.flatMap(({ renderings }) => renderings)],
     missed: [
-      ...ofCluster.map(target => ({ target, cause: 'cluster' as const })),
-      ...unreached.map(target => ({
-        target,
-        cause: isInFailedTemplate(target) ? ('failure' as const) : ('values' as const),
+      ...ofCluster.map(targetStatement => ({ targetStatement, cause: 'cluster' as const })),
+      ...unreached.map(targetStatement => ({
+        targetStatement,
+        cause: isInFailedTemplate(targetStatement) ? ('failure' as const) : ('values' as const),
       })),
     ],
   }

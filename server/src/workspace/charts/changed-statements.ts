@@ -57,27 +57,27 @@ export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf
 
 /** The statements that a change concerns, and that can print something which an answer reads. */
 const listRelevantStatements = ({ graph, edited, reading }: ChangedStatements): PlacedStatement[] =>
-  [...new Set([...edited, ...reading])].filter(target => canChangeAnswer(target, graph))
+  [...new Set([...edited, ...reading])].filter(targetStatement => canChangeAnswer(targetStatement, graph))
 
-const isInPolicy = (target: PlacedStatement, graph: CallGraph): boolean => listContents(target, graph).has('policy')
+const isInPolicy = (targetStatement: PlacedStatement, graph: CallGraph): boolean => listContents(targetStatement, graph).has('policy')
 
 /** Whether an edited statement has to be compared with each of its possible results. */
-function canDecide(target: PlacedStatement, { graph, edited }: ChangedStatements): boolean {
-  if (!edited.has(target)) return false
-  return isControlStatement(target.statement) ? guardsOldText(target, edited) : isInPolicy(target, graph)
+function canDecide(targetStatement: PlacedStatement, { graph, edited }: ChangedStatements): boolean {
+  if (!edited.has(targetStatement)) return false
+  return isControlStatement(targetStatement.statement) ? guardsOldText(targetStatement, edited) : isInPolicy(targetStatement, graph)
 }
 
 /** The statements that a diff has to run. */
 export function listCoverageGoals(changed: ChangedStatements): CoverageGoal[] {
   const { graph } = changed
-  const targets = listRelevantStatements(changed)
+  const targetStatements = listRelevantStatements(changed)
   // A new rule can be without effect in a Role, and dangerous in the ClusterRole that a value makes of it.
-  const inPolicies = targets.filter(target => isInPolicy(target, graph))
-  const templates = new Set(inPolicies.flatMap(target => [...graph.pathTo(target).templates]))
+  const inPolicies = targetStatements.filter(targetStatement => isInPolicy(targetStatement, graph))
+  const templates = new Set(inPolicies.flatMap(targetStatement => [...graph.pathTo(targetStatement).templates]))
   const choosingKind = [...templates].flatMap(template => statementsChoosingKind(template, graph))
   return [
-    ...targets.map(target => ({ target, needsBothBranches: canDecide(target, changed) })),
-    ...choosingKind.map(target => ({ target, needsBothBranches: true, isOptional: true })),
+    ...targetStatements.map(targetStatement => ({ targetStatement, needsBothBranches: canDecide(targetStatement, changed) })),
+    ...choosingKind.map(targetStatement => ({ targetStatement, needsBothBranches: true, isOptional: true })),
   ]
 }
 
@@ -101,17 +101,17 @@ export function listStatementsBeyondValues(
 ): PlacedStatement[] {
   const { graph } = changed
   const comparingName = listRelevantStatements(changed).filter(
-    target => canDecide(target, changed) && isInPolicy(target, graph) && comparesRelease(target),
+    targetStatement => canDecide(targetStatement, changed) && isInPolicy(targetStatement, graph) && comparesRelease(targetStatement),
   )
   const guarded = unreached.filter(
-    target => listAccessSites(target, graph).length > 0 && isBehindClusterCondition(target, graph),
+    targetStatement => listAccessSites(targetStatement, graph).length > 0 && isBehindClusterCondition(targetStatement, graph),
   )
   return [...comparingName, ...guarded]
 }
 
 /** The places in templates where a statement prints a part of a policy, or the identity of a workload. */
-export const listAccessSites = (target: PlacedStatement, graph: CallGraph): PlacedStatement[] =>
-  [...graph.pathTo(target).callSites].filter(canDecideAccess)
+export const listAccessSites = (targetStatement: PlacedStatement, graph: CallGraph): PlacedStatement[] =>
+  [...graph.pathTo(targetStatement).callSites].filter(canDecideAccess)
 
 const getStatementText = ({ file, statement }: PlacedStatement): string =>
   file.text().slice(statement.start, statement.end)
@@ -308,27 +308,27 @@ const HELPER_POLICY_KEY = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
  * Whether a statement can affect an object that an answer reads. A heuristic on the text of the templates that reach a
  * statement. It errs on the side of "yes".
  */
-function canChangeAnswer(target: PlacedStatement, graph: CallGraph): boolean {
-  if (target.statement.type === 'text' && /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(target))) return true
-  const contents = listContents(target, graph)
+function canChangeAnswer(targetStatement: PlacedStatement, graph: CallGraph): boolean {
+  if (targetStatement.statement.type === 'text' && /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(targetStatement))) return true
+  const contents = listContents(targetStatement, graph)
   // Nothing includes its definition by name, so only a computed name or "tpl" can run it.
-  if (contents.size === 0) return HELPER_POLICY_KEY.test(getStatementText(target))
-  if (contents.has('policy') || canStartDocument(target)) return true
-  return contents.has('workload') && isAtReadField(target.file, target.statement)
+  if (contents.size === 0) return HELPER_POLICY_KEY.test(getStatementText(targetStatement))
+  if (contents.has('policy') || canStartDocument(targetStatement)) return true
+  return contents.has('workload') && isAtReadField(targetStatement.file, targetStatement.statement)
 }
 
-const listContents = (target: PlacedStatement, graph: CallGraph) =>
-  new Set(Array.from(graph.pathTo(target).templates, classifyContent))
+const listContents = (targetStatement: PlacedStatement, graph: CallGraph) =>
+  new Set(Array.from(graph.pathTo(targetStatement).templates, classifyContent))
 
 /**
  * Whether a statement can print a further YAML document. What is printed at the start of a line, and is not indented,
  * can be any further object.
  */
-function canStartDocument(target: PlacedStatement): boolean {
-  const { file, statement, definition } = target
+function canStartDocument(targetStatement: PlacedStatement): boolean {
+  const { file, statement, definition } = targetStatement
   const prints = statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)
   const isAtLineStart = statement.start === 0 || file.text()[statement.start - 1] === '\n'
-  const isHarmless = /indent +[1-9]|\b(?:fail|required)\b/.test(getStatementText(target))
+  const isHarmless = /indent +[1-9]|\b(?:fail|required)\b/.test(getStatementText(targetStatement))
   return prints && definition === undefined && isAtLineStart && !isHarmless && !file.path.endsWith('NOTES.txt')
 }
 

@@ -131,12 +131,12 @@ function* toDeployments(
   reuse: Reuse,
 ): Task<Deployment[]> {
   const parts = entries.flatMap(({ parts }) => parts)
-  const targets = new Set(
+  const destinations = new Set(
     parts.flatMap(({ application, cluster, optional }) => (application && optional === undefined ? cluster : [])),
   )
-  const clusters = groupBy(parts, ({ cluster }) => (targets.size === 1 && targets.has(cluster) ? '' : cluster))
+  const clusters = groupBy(parts, ({ cluster }) => (destinations.size === 1 && destinations.has(cluster) ? '' : cluster))
   // The start alone says nothing about the cluster in which the tool runs.
-  if (targets.size > 1 && !targets.has('')) clusters.delete('')
+  if (destinations.size > 1 && !destinations.has('')) clusters.delete('')
   const namespace = entries[0]?.start.definition?.namespace
   const isTop = entries.some(({ root, start }) => root === path && !start.definition)
   const base = isTop || names.has(path) ? (entries[0]?.start.files[0] ?? path) : path

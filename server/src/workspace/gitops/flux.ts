@@ -30,7 +30,7 @@ import { foldersAround, joinPath, type Repository, type Source } from './reposit
 import { maskNestedVariables, substituteVariables, type Variables } from './substitute.ts'
 
 /** With "kubeConfig", the objects go to another cluster. */
-export function findTargetCluster(spec: StructReader): string {
+export function findDestinationCluster(spec: StructReader): string {
   const config = structAt(spec, 'kubeConfig')
   return structAt(config, 'secretRef').text('name') || structAt(config, 'configMapRef').text('name')
 }
@@ -94,7 +94,7 @@ interface Artifact {
 const describeKustomization = (object: KubernetesObject, spec: StructReader) => ({
   object,
   title: formatDeployerTitle(object),
-  cluster: findTargetCluster(spec),
+  cluster: findDestinationCluster(spec),
 })
 
 const listVariableSources = (object: KubernetesObject, spec: StructReader): string[] =>

@@ -29,7 +29,7 @@ import {
   toGapApplication,
 } from './application.ts'
 import { findChartSource, readChartReference } from './chart-source.ts'
-import { findTargetCluster, formatValuesSourceTitle, readConfigData } from './flux.ts'
+import { findDestinationCluster, formatValuesSourceTitle, readConfigData } from './flux.ts'
 import { readSpec, structAt } from './kinds.ts'
 import { joinPath } from './repository.ts'
 
@@ -71,7 +71,7 @@ function readRemoteRelease(object: KubernetesObject, project: Project): Applicat
 const describeReleaseObject = (object: KubernetesObject) => ({
   object,
   title: formatDeployerTitle(object),
-  cluster: findTargetCluster(readSpec(object)),
+  cluster: findDestinationCluster(readSpec(object)),
 })
 
 const readTargetNamespace = (object: KubernetesObject): string =>
@@ -110,13 +110,13 @@ function inputsOfRelease(
 
 /** What a diff compares of one item of "valuesFrom". What is encrypted or in a Secret is only compared as a whole. */
 function inputOfValuesSource(item: StructReader, source: KubernetesObject | undefined): GapInput {
-  const [key, target] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
+  const [key, targetPath] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
   const yaml = source?.memo(readConfigData).get(key)
-  if (yaml !== undefined && !hasPlaceholder(yaml)) return { name: target, yaml }
+  if (yaml !== undefined && !hasPlaceholder(yaml)) return { name: targetPath, yaml }
   const stored = ['data', 'stringData'].map(field => source && structAt(createReader(source.root, []), field).text(key))
   return {
     name: `${item.text('kind')} ${source ? '' : item.text('name')}`.trim(),
-    text: [key, target, ...stored].join(),
+    text: [key, targetPath, ...stored].join(),
   }
 }
 
@@ -222,12 +222,12 @@ const isAbsent = (item: StructReader, source: KubernetesObject | undefined): boo
  * exception, because it decides which objects there are.
  */
 function toPlaceholderLayer(item: StructReader, chart: Chart): ValuesLayer | undefined {
-  const target = item.text('targetPath')
-  if (target === '') return undefined
+  const targetPath = item.text('targetPath')
+  if (targetPath === '') return undefined
   const defaults = chart.loaded.files.get('values.yaml')
-  const defaultValue = defaults && nodeAt(parseDefaults(defaults), target.split('.'))
+  const defaultValue = defaults && nodeAt(parseDefaults(defaults), targetPath.split('.'))
   const isSwitch = defaultValue?.type === 'scalar' && typeof defaultValue.value === 'boolean'
-  return isSwitch ? undefined : { set: `${target}=${PLACEHOLDER}`, isString: true }
+  return isSwitch ? undefined : { set: `${targetPath}=${PLACEHOLDER}`, isString: true }
 }
 
 const parseDefaults = memoizeByObject((file: ChartFile) => parseDocument(file.text()).root)
@@ -240,11 +240,11 @@ function readValuesLayer(
   source: KubernetesObject | undefined,
   project: Project,
 ): ValuesLayer | undefined {
-  const [key, target] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
+  const [key, targetPath] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
   const text = source?.memo(readConfigData).get(key)
   if (!source || text === undefined || hasPlaceholder(text)) return undefined
   const [, , quoted] = /^(["'])(.*)\1$/s.exec(text) ?? []
-  if (target !== '') return { set: `${target}=${quoted ?? text}`, isString: quoted !== undefined }
+  if (targetPath !== '') return { set: `${targetPath}=${quoted ?? text}`, isString: quoted !== undefined }
   const { root, problems } = parseDocument(text)
   if (problems.length > 0) return undefined
   return root ? readInlineValues(source, [...source.path, 'data', key], root, project) : { set: '' }

@@ -15,11 +15,11 @@ export function replaceScalars<T extends Node>(root: T, replace: (old: ScalarNod
   const path: (string | number)[] = []
   const replaceChild = (step: string | number, node: Node): Node => {
     path.push(step)
-    const target = deref(node) ?? node
-    const changed = replacedAnchors.get(target) ?? replaceNode(target)
-    if (target.anchor !== undefined) replacedAnchors.set(target, changed)
+    const resolved = deref(node) ?? node
+    const changed = replacedAnchors.get(resolved) ?? replaceNode(resolved)
+    if (resolved.anchor !== undefined) replacedAnchors.set(resolved, changed)
     path.pop()
-    return changed === target ? node : changed
+    return changed === resolved ? node : changed
   }
   function replaceNode(node: Node): Node {
     if (node.type === 'scalar') return replace(node, () => [...path])

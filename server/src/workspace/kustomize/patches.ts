@@ -23,7 +23,7 @@ import { applyJsonPatch, type PatchResult } from './json-patch.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
 import { applyMergePatch, readPatchDirective } from './merge-patch.ts'
 import { type Resource, withNameForgotten, withNameKept, withRoot, withUnknownChange } from './resource.ts'
-import { isPatchTarget } from './target.ts'
+import { isPatchTarget } from './patch-target.ts'
 
 /** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
 export interface Patch {
@@ -108,8 +108,8 @@ export const withWordsAsStrings = memoizeByObject((root: MappingNode) =>
 /** The resource after a patch; undefined if the patch deletes it. */
 export function applyPatch(resource: Resource, patch: Patch, folder: string): Resource | undefined {
   const { root, item } = patch
-  const target = item.struct('target')
-  const isSelected = target ? isPatchTarget(target, resource) : isNamedBy(root, resource)
+  const patchTarget = item.struct('target')
+  const isSelected = patchTarget ? isPatchTarget(patchTarget, resource) : isNamedBy(root, resource)
   if (isSelected === false) return resource
   if (isSelected && readPatchDirective(root) === 'delete') return undefined
   if (isSelected && root?.type === 'sequence')

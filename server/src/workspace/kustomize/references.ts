@@ -32,7 +32,7 @@ const describeNames = memoizeByObject(({ object, names, prefixes, suffixes }: Re
 /** The objects of a build that were renamed or moved. */
 interface Renamings {
   /** By each earlier kind and name: "Role reader". */
-  targetsByName: ReadonlyMap<string, readonly { target: Resource }[]>
+  targetsByName: ReadonlyMap<string, readonly { resource: Resource }[]>
   /** The first and the last namespace of each object: "system shop". */
   moves: ReadonlySet<string>
   folder: string
@@ -53,11 +53,11 @@ export function createReferenceUpdater(
 }
 
 /** kustomize combines any earlier kind with any earlier name. After an unknown change, the current name can be an earlier one. */
-function listEarlierNames(target: Resource): { target: Resource; key: string }[] {
-  const names = target.object.changedBy === undefined ? target.names.slice(0, -1) : target.names
+function listEarlierNames(referencedResource: Resource): { resource: Resource; key: string }[] {
+  const names = referencedResource.object.changedBy === undefined ? referencedResource.names.slice(0, -1) : referencedResource.names
   const kinds = [...new Set(names.map(({ kind }) => kind))]
   return [...new Set(names.map(({ name }) => name))].flatMap(name =>
-    kinds.map(kind => ({ target, key: `${kind} ${name}` })),
+    kinds.map(kind => ({ resource: referencedResource, key: `${kind} ${name}` })),
   )
 }
 
@@ -68,11 +68,11 @@ function updateReferences(referrer: Resource, renamings: Renamings): Resource {
   const subjectNamespaces = new Set(subjects.map(({ node }) => createReader(node, []).optionalText('namespace')))
   let changedBy: string | undefined
   function findNewName(kind: string, name: string, namespace = '') {
-    const targets = findTargets({ kind, name, namespace }, { referrer, subjectNamespaces }, renamings)
+    const referencedObjects = findTargets({ kind, name, namespace }, { referrer, subjectNamespaces }, renamings)
     // If several objects can be meant, or an account has an unknown name, only kustomize knows the result.
-    if (new Set(targets.map(target => readObjectName(target).name)).size > 1) changedBy = renamings.folder
-    if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= targets[0]?.changedBy
-    return targets[0] && readObjectName(targets[0])
+    if (new Set(referencedObjects.map(referencedObject => readObjectName(referencedObject).name)).size > 1) changedBy = renamings.folder
+    if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= referencedObjects[0]?.changedBy
+    return referencedObjects[0] && readObjectName(referencedObjects[0])
   }
   const rename = (kind: string) => replaceTexts(name => findNewName(kind, name)?.name ?? name)
 
@@ -97,17 +97,17 @@ function findTargets(
   { targetsByName, moves }: Renamings,
 ): KubernetesObject[] {
   const home = findNamespace(referrer)
-  const isVisible = (target: Resource) =>
+  const isVisible = (referencedResource: Resource) =>
     home === CLUSTER ||
-    [home, CLUSTER].includes(findNamespace(target)) ||
-    (target.object.kind === 'ServiceAccount' && subjectNamespaces.has(readObjectName(target.object).namespace))
-  const visible = (targetsByName.get(`${kind} ${name}`) ?? []).map(({ target }) => target).filter(isVisible)
+    [home, CLUSTER].includes(findNamespace(referencedResource)) ||
+    (referencedResource.object.kind === 'ServiceAccount' && subjectNamespaces.has(readObjectName(referencedResource.object).namespace))
+  const visible = (targetsByName.get(`${kind} ${name}`) ?? []).map(({ resource }) => resource).filter(isVisible)
   // The namespace of a reference means the one in the files, if any object started there. Otherwise it means the final one.
   const isWritten =
-    moves.has(`${namespace} ${home}`) || visible.some(target => findFirstNamespace(target) === namespace)
+    moves.has(`${namespace} ${home}`) || visible.some(referencedResource => findFirstNamespace(referencedResource) === namespace)
   const namespaceOfTarget = isWritten ? findFirstNamespace : findNamespace
-  const inNamespace = visible.filter(target => namespace === '' || namespaceOfTarget(target) === namespace)
-  return findClosestTargets(referrer, inNamespace).map(target => target.object)
+  const inNamespace = visible.filter(referencedResource => namespace === '' || namespaceOfTarget(referencedResource) === namespace)
+  return findClosestTargets(referrer, inNamespace).map(referencedResource => referencedResource.object)
 }
 
 /** Represents the namespace of cluster-scoped objects. */
@@ -122,14 +122,14 @@ const findFirstNamespace = (resource: Resource): string => findNamespace(resourc
  * Narrows down the objects that a reference can mean. Of several objects that had a name, a reference means the one
  * that got the same prefixes and suffixes last.
  */
-function findClosestTargets(referrer: Resource, targets: readonly Resource[]): readonly Resource[] {
-  let closest = targets
+function findClosestTargets(referrer: Resource, referencedResources: readonly Resource[]): readonly Resource[] {
+  let closest = referencedResources
   for (const canBeEmpty of [true, false]) {
     const agree = (a: string, b: string) =>
       a === '' || b === '' ? canBeEmpty || a === b : a.endsWith(b) || b.endsWith(a)
     if (closest.length > 1)
       closest = closest.filter(
-        target => agree(referrer.prefixes, target.prefixes) && agree(referrer.suffixes, target.suffixes),
+        referencedResource => agree(referrer.prefixes, referencedResource.prefixes) && agree(referrer.suffixes, referencedResource.suffixes),
       )
   }
   return closest

@@ -15,7 +15,7 @@ import { structAt } from '../gitops/kinds.ts'
 import { MAX_PATH_LENGTH } from './json-patch.ts'
 import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withNameForgotten, withRoot, withUnknownChange } from './resource.ts'
-import { isPatchTarget } from './target.ts'
+import { isPatchTarget } from './patch-target.ts'
 
 /** The resources after an item of "replacements". `folder` is that of the kustomization. */
 export function applyReplacements(resources: readonly Resource[], patch: Patch, folder: string): readonly Resource[] {
@@ -124,14 +124,14 @@ function replaceTargets(
   origin: Origin,
 ): Resource {
   let changed = resource
-  for (const target of replacement.structs('targets')) {
-    const isSelected = isSelectedBy(target, changed)
+  for (const patchTarget of replacement.structs('targets')) {
+    const isSelected = isSelectedBy(patchTarget, changed)
     if (isSelected === false) continue
-    const paths = target.given('fieldPaths') ? target.texts('fieldPaths') : ['metadata.name']
+    const paths = patchTarget.given('fieldPaths') ? patchTarget.texts('fieldPaths') : ['metadata.name']
     for (const path of paths) {
       const written =
         isSelected && value
-          ? withField(changed, splitPath(path), value, structAt(target, 'options'), origin)
+          ? withField(changed, splitPath(path), value, structAt(patchTarget, 'options'), origin)
           : undefined
       changed = written ?? (canFieldMatter(changed, path) ? withUnknownChange(changed, origin.folder) : changed)
     }
@@ -140,10 +140,10 @@ function replaceTargets(
 }
 
 /** undefined if only kustomize knows. */
-function isSelectedBy(target: StructReader, resource: Resource): boolean | undefined {
-  const select = target.struct('select')
+function isSelectedBy(patchTarget: StructReader, resource: Resource): boolean | undefined {
+  const select = patchTarget.struct('select')
   const isSelected = select ? isPatchTarget(select, resource, { byAnyName: true }) : false
-  const rejections = target.structs('reject').map(reject => isPatchTarget(reject, resource, { byAnyName: true }))
+  const rejections = patchTarget.structs('reject').map(reject => isPatchTarget(reject, resource, { byAnyName: true }))
   if (isSelected === false || rejections.includes(true)) return false
   return rejections.includes(undefined) ? undefined : isSelected
 }

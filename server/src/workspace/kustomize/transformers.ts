@@ -4,7 +4,7 @@ import { withMetadata } from './labels.ts'
 import { applyNamespaceTransformer } from './namespace-transformer.ts'
 import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
-import { isPatchTarget } from './target.ts'
+import { isPatchTarget } from './patch-target.ts'
 
 /** They only change the number of replicas and the names of generated objects, unless they are told other fields. */
 const TRANSFORMERS_WITHOUT_EFFECT = ['ReplicaCountTransformer', 'HashTransformer']
@@ -19,8 +19,8 @@ const METADATA_TRANSFORMERS = new Map([
  */
 export function applyTransformer(resource: Resource, { root }: Patch, folder: string): Resource {
   const transformer = createReader(root, [])
-  const [kind, target] = [transformer.text('kind'), transformer.struct('target')]
-  if (target && isPatchTarget(target, resource) === false) return resource
+  const [kind, patchTarget] = [transformer.text('kind'), transformer.struct('target')]
+  if (patchTarget && isPatchTarget(patchTarget, resource) === false) return resource
   const specs = findFieldSpecs(resource, transformer, 'fieldSpecs')
   if (kind === 'ImageTagTransformer' || TRANSFORMERS_WITHOUT_EFFECT.includes(kind)) {
     if (specs.some(spec => canSpecMatter(resource, spec))) return withUnknownChange(resource, folder)

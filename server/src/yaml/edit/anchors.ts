@@ -4,7 +4,7 @@ import { keyName } from '../key.ts'
 import type { Path } from '../path.ts'
 import { isMergeKey } from '../resolve.ts'
 import { type AliasNode, type Child, childrenOf, isCollection, type Node } from '../tree.ts'
-import { findChangeTarget, isEntry } from './target.ts'
+import { findChangeTarget, isEntry } from './change-target.ts'
 
 /** Every node of a subtree in the order of the text, including keys. Aliases are not followed. */
 export function* walkNodes(root: Node): Generator<Node> {
@@ -72,9 +72,9 @@ export function canMoveSubtrees(root: Node, inside: readonly Node[], offset: num
 export function canonicalPath(root: Node, path: Path): Path {
   const last = path.at(-1)
   if (last === undefined) return path
-  const target = findChangeTarget(root, path)
-  if (!target) return [...canonicalPath(root, path.slice(0, -1)), last]
-  return pathTo(root, target.child) ?? path
+  const changeTarget = findChangeTarget(root, path)
+  if (!changeTarget) return [...canonicalPath(root, path.slice(0, -1)), last]
+  return pathTo(root, changeTarget.child) ?? path
 }
 
 /** The path to a child where the text contains it; undefined within a key. */

@@ -5,7 +5,7 @@ import type { Path } from '../path.ts'
 import type { Collection } from '../tree.ts'
 import { walkNodes } from './anchors.ts'
 import { afterBreak, lineEnd } from './lines.ts'
-import { findChangeTarget } from './target.ts'
+import { findChangeTarget } from './change-target.ts'
 import { findChildLines } from './unit.ts'
 
 /** The lines of one item as a separate document, which is fast to parse again after each change of a plan. */
@@ -30,10 +30,10 @@ export interface SeparatePart {
 /** The item that contains all changes; undefined if there is none, or it cannot be parsed separately. */
 export function cutOutChangedItem(document: YamlDocument, changes: readonly Change[]): SeparatePart | undefined {
   const path = commonItem(changes)
-  const target = path && findChangeTarget(document.root, path)
-  if (!path || target?.parent.type !== 'sequence' || target.parent.flow || document.template) return undefined
-  if ([...walkNodes(target.value)].some(node => node.anchor || node.type === 'alias')) return undefined
-  const unit = findChildLines(document, target.parent, target.index)
+  const changeTarget = path && findChangeTarget(document.root, path)
+  if (!path || changeTarget?.parent.type !== 'sequence' || changeTarget.parent.flow || document.template) return undefined
+  if ([...walkNodes(changeTarget.value)].some(node => node.anchor || node.type === 'alias')) return undefined
+  const unit = findChildLines(document, changeTarget.parent, changeTarget.index)
   if (unit.inline) return undefined
   const text = document.text.slice(unit.start, afterBreak(document.text, unit.end))
   // A single line without a break would not show the line ending of the text.
@@ -42,7 +42,7 @@ export function cutOutChangedItem(document: YamlDocument, changes: readonly Chan
   if (part.problems.length > 0 || part.root?.type !== 'sequence' || part.root.items.length !== 1) return undefined
   const inside = (fullPath: Path): Path => [0, ...fullPath.slice(path.length)]
   return {
-    part: { ...part, around: { text: document.text, above: target.above } },
+    part: { ...part, around: { text: document.text, above: changeTarget.above } },
     offset: unit.start,
     changes: changes.map(change =>
       change.op === 'moveEntry' || change.op === 'join'

@@ -8,7 +8,7 @@ import { renderBlockEntry, renderBlockItem, renderFlow, renderFlowEntry } from '
 import { replaceValue } from './set.ts'
 import type { SpanEdit } from './span-edit.ts'
 import { detectStyleAround } from './style.ts'
-import { collectionAt, findChangeTarget, isEntry, lastKeyOf } from './target.ts'
+import { collectionAt, findChangeTarget, isEntry, lastKeyOf } from './change-target.ts'
 
 /** Adds `key: value` to the mapping at `path`, or replaces a null. Does nothing if the key already has a value. */
 export function insertEntry(document: YamlDocument, change: Extract<Change, { op: 'insert' }>): SpanEdit[] | undefined {
@@ -30,8 +30,8 @@ export function insertEntry(document: YamlDocument, change: Extract<Change, { op
 const isNull = (node: Node): boolean => node.type === 'scalar' && node.value === null
 
 function indexOf(document: YamlDocument, node: Collection, path: Path, key: string): number {
-  const target = findChangeTarget(document.root, [...path, key])
-  return target && isEntry(target.child) && target.parent === node ? target.index : Number.POSITIVE_INFINITY
+  const changeTarget = findChangeTarget(document.root, [...path, key])
+  return changeTarget && isEntry(changeTarget.child) && changeTarget.parent === node ? changeTarget.index : Number.POSITIVE_INFINITY
 }
 
 /** Adds an item to the sequence at `path`, before item `index` or at the end. */

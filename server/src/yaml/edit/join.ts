@@ -10,7 +10,7 @@ import { placeInBlock } from './block.ts'
 import { columnOfOffset, detectLineEnding, indentOfLine, lineStart } from './lines.ts'
 import { insertion, type SpanEdit } from './span-edit.ts'
 import type { EditStep } from './step.ts'
-import { type ChangeTarget, collectionAt, findChangeTarget } from './target.ts'
+import { type ChangeTarget, collectionAt, findChangeTarget } from './change-target.ts'
 import { findChildLines } from './unit.ts'
 
 /**
@@ -99,9 +99,9 @@ function commentsAbove(
   const isAround = (at: number) => (at >= unit.start && at < value.start) || (at >= value.end && at < unit.end)
   const around = item.parent.flow && unit.inline ? [] : comments.filter(({ start }) => isAround(start))
   if (around.length === 0) return []
-  const target = findChangeTarget(root, to)
-  const place = target && findChildLines(document, target.parent, target.index)
-  if (!place || place.inline || target.parent.flow || item.parent.flow) return undefined
+  const changeTarget = findChangeTarget(root, to)
+  const place = changeTarget && findChildLines(document, changeTarget.parent, changeTarget.index)
+  if (!place || place.inline || changeTarget.parent.flow || item.parent.flow) return undefined
   const pad = ' '.repeat(place.column)
   return [insertion(place.start, around.map(comment => pad + comment.text + detectLineEnding(text)).join(''))]
 }

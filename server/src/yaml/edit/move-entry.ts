@@ -7,7 +7,7 @@ import { canMoveSubtrees, walkNodes } from './anchors.ts'
 import { placeInBlock } from './block.ts'
 import { columnOfOffset, detectLineEnding, indentOfLine } from './lines.ts'
 import type { EditStep } from './step.ts'
-import { type ChangeTarget, collectionAt, findChangeTarget, isEntry } from './target.ts'
+import { type ChangeTarget, collectionAt, findChangeTarget, isEntry } from './change-target.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 
 /**
@@ -16,14 +16,14 @@ import { contentEnd, findChildLines } from './unit.ts'
  */
 export function moveEntry(document: YamlDocument, path: Path, to: Path): EditStep | undefined {
   const { root } = document
-  const target = findChangeTarget(root, path)
+  const changeTarget = findChangeTarget(root, path)
   const into = collectionAt(root, to)?.node
   const key = path.at(-1)
-  if (!root || !target || !isEntry(target.child) || into?.type !== 'mapping' || typeof key !== 'string')
+  if (!root || !changeTarget || !isEntry(changeTarget.child) || into?.type !== 'mapping' || typeof key !== 'string')
     return undefined
-  const { parent, child } = target
+  const { parent, child } = changeTarget
   if (into === parent) return { edits: [], next: [] }
-  const inside = [target.child.key, child.value]
+  const inside = [changeTarget.child.key, child.value]
   if ([...walkNodes(child.value)].includes(into) || !canMoveSubtrees(root, inside, into.end)) return undefined
   const taken = findChangeTarget(root, [...to, key])
   if (taken) {
@@ -36,7 +36,7 @@ export function moveEntry(document: YamlDocument, path: Path, to: Path): EditSte
     ]
     return isNothing ? { edits: [], next: again } : undefined
   }
-  return parent.flow || into.flow ? rewrite(document, target, path, to, key) : copy(document, target, path, into)
+  return parent.flow || into.flow ? rewrite(document, changeTarget, path, to, key) : copy(document, changeTarget, path, into)
 }
 
 /** The entry's own text, with the indentation of its new place. */

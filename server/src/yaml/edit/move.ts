@@ -5,15 +5,15 @@ import { canMoveSubtrees } from './anchors.ts'
 import { placeInBlock, removeFromBlock } from './block.ts'
 import { hasBrackets } from './flow.ts'
 import type { SpanEdit } from './span-edit.ts'
-import { findChangeTarget } from './target.ts'
+import { findChangeTarget } from './change-target.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 
 /** Moves an item with its comments before its sibling number `before`, or to the end if there is no such sibling. */
 export function moveItem(document: YamlDocument, path: Path, before: number): SpanEdit[] | undefined {
   const { root } = document
-  const target = findChangeTarget(root, path)
-  if (!root || target?.parent.type !== 'sequence') return undefined
-  const { parent, index, value } = target
+  const changeTarget = findChangeTarget(root, path)
+  if (!root || changeTarget?.parent.type !== 'sequence') return undefined
+  const { parent, index, value } = changeTarget
   const to = Math.min(before, parent.items.length)
   if (to === index || to === index + 1) return []
   const passed = parent.items.slice(Math.min(to, index + 1), Math.max(to, index)).map(item => item.value)

@@ -20,7 +20,7 @@ import { replaceValue } from './set.ts'
 import { applySpanEdits, type SpanEdit } from './span-edit.ts'
 import { splitItem } from './split.ts'
 import { type EditStep, finalStep } from './step.ts'
-import { findChangeTarget, isEntry, valueNodeAt } from './target.ts'
+import { findChangeTarget, isEntry, valueNodeAt } from './change-target.ts'
 import { hasTemplatePart } from './template.ts'
 
 /** Applies one change to a document; undefined if that is not possible. */
@@ -125,19 +125,19 @@ function editEmbeddedText(
  */
 function rename(document: YamlDocument, path: Path, to: string): SpanEdit[] | undefined {
   const { root } = document
-  const target = findChangeTarget(root, path)
-  if (!target || !isEntry(target.child) || target.child.key.type !== 'scalar') return undefined
+  const changeTarget = findChangeTarget(root, path)
+  if (!changeTarget || !isEntry(changeTarget.child) || changeTarget.child.key.type !== 'scalar') return undefined
   if (path.at(-1) === to) return []
-  const { key } = target.child
+  const { key } = changeTarget.child
   const isMore = key.anchor !== undefined || hasPlaceholder(key.text) || (key.tag !== undefined && key.tag !== '!!str')
   if (isMore || key.start === key.end || findChangeTarget(root, [...path.slice(0, -1), to])) return undefined
-  if (target.parent.type === 'mapping' && target.parent.entries.some(otherEntry => isSameKey(otherEntry.key, key)))
+  if (changeTarget.parent.type === 'mapping' && changeTarget.parent.entries.some(otherEntry => isSameKey(otherEntry.key, key)))
     return undefined
   const wanted = key.style === 'single' || key.style === 'double' ? key.style : 'plain'
   return [
     {
       span: { start: key.start, end: key.end },
-      newText: formatScalar(to, document.format === 'json' ? 'double' : wanted, target.parent.flow),
+      newText: formatScalar(to, document.format === 'json' ? 'double' : wanted, changeTarget.parent.flow),
     },
   ]
 }

@@ -10,7 +10,7 @@ import { lineEnd, lineStart } from './lines.ts'
 import { performChange } from './perform.ts'
 import { removeChild } from './remove.ts'
 import { applySpanEdits, type Pieces, rewritePieces, type SpanEdit } from './span-edit.ts'
-import { collectionAt, findChangeTarget } from './target.ts'
+import { collectionAt, findChangeTarget } from './change-target.ts'
 import { breaksTemplate } from './template.ts'
 
 /** The document after some of a plan's changes, with the pieces of the original text. */

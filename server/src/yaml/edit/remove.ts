@@ -5,23 +5,23 @@ import { canRemoveSubtrees } from './anchors.ts'
 import { removeFromBlock, replaceBlock } from './block.ts'
 import { removeFromFlow } from './flow.ts'
 import type { SpanEdit } from './span-edit.ts'
-import { type ChangeTarget, findChangeTarget, isEntry } from './target.ts'
+import { type ChangeTarget, findChangeTarget, isEntry } from './change-target.ts'
 
 /**
  * Removes an entry or item, or several that follow each other in brackets. The last one leaves the equivalent `{}` or `[]`.
  * Does nothing if an alias elsewhere needs a part of it.
  */
 export function removeChild(document: YamlDocument, path: Path, count = 1): SpanEdit[] | undefined {
-  const target = findChangeTarget(document.root, path)
-  if (!target || !document.root) return undefined
-  const { parent, index } = target
+  const changeTarget = findChangeTarget(document.root, path)
+  if (!changeTarget || !document.root) return undefined
+  const { parent, index } = changeTarget
   const children = childrenOf(parent).slice(index, index + count)
   const inside: Node[] = children.flatMap(child => (isEntry(child) ? [child.key, child.value] : [child.value]))
   if (!canRemoveSubtrees(document.root, inside)) return undefined
   if (parent.flow) return removeFromFlow(document, parent, index, count)
   if (childrenOf(parent).length > 1) return removeFromBlock(document, parent, index)
   if (parent.open) return undefined
-  return replaceBlock(document, holderOfTarget(target), parent, {
+  return replaceBlock(document, holderOfTarget(changeTarget), parent, {
     head: parent.type === 'mapping' ? '{}' : '[]',
     body: [],
   })

@@ -17,7 +17,7 @@ import {
 import { hasNoText, offsetAfterColon, offsetAfterHead, valueStart } from './slot.ts'
 import { insertion, type SpanEdit } from './span-edit.ts'
 import { type DocumentStyle, detectStyleAround } from './style.ts'
-import { type ChangeTarget, findChangeTarget, isBlockCollection, isEntry, lastKeyOf, valueNodeAt } from './target.ts'
+import { type ChangeTarget, findChangeTarget, isBlockCollection, isEntry, lastKeyOf, valueNodeAt } from './change-target.ts'
 import { nodeEnd } from './unit.ts'
 
 /** Replaces the value at `path`, in the old value's style if possible. */
@@ -26,11 +26,11 @@ export function replaceValue(document: YamlDocument, path: Path, value: Json): S
   const old = valueNodeAt(root, path)
   if (!root || !old || !canRemoveSubtrees(root, old.type === typeOf(value) ? nodesIn(old) : [old])) return undefined
   if (path.length === 0) return setRoot(document, root, value)
-  const target = findChangeTarget(root, path)
-  if (!target) return undefined
-  const style = styleFor(document, target, lastKeyOf(path.slice(0, -1)))
-  const isItem = !isEntry(target.child)
-  if (target.parent.flow) return setInFlow(document, target, renderFlow(value, lastKeyOf(path), isItem, style))
+  const changeTarget = findChangeTarget(root, path)
+  if (!changeTarget) return undefined
+  const style = styleFor(document, changeTarget, lastKeyOf(path.slice(0, -1)))
+  const isItem = !isEntry(changeTarget.child)
+  if (changeTarget.parent.flow) return setInFlow(document, changeTarget, renderFlow(value, lastKeyOf(path), isItem, style))
   const staysFlow = isJsonCollection(value) && isCollection(old) && old.flow && childrenOf(old).length > 0
   const layout = staysFlow
     ? {
@@ -38,7 +38,7 @@ export function replaceValue(document: YamlDocument, path: Path, value: Json): S
         body: [],
       }
     : chooseBlockLayout(value, lastKeyOf(path), isItem, style)
-  return setInBlock(document, target, layout, style)
+  return setInBlock(document, changeTarget, layout, style)
 }
 
 const typeOf = (value: Json): Node['type'] =>

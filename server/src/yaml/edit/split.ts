@@ -9,7 +9,7 @@ import type { TextLines } from './render.ts'
 import type { SpanEdit } from './span-edit.ts'
 import type { EditStep } from './step.ts'
 import { detectStyleAround } from './style.ts'
-import { type ChangeTarget, findChangeTarget, isEntry, lastKeyOf } from './target.ts'
+import { type ChangeTarget, findChangeTarget, isEntry, lastKeyOf } from './change-target.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 
 /**
@@ -18,15 +18,15 @@ import { contentEnd, findChildLines } from './unit.ts'
  */
 export function splitItem(document: YamlDocument, path: Path): EditStep | undefined {
   const { root } = document
-  const target = findChangeTarget(root, path)
+  const changeTarget = findChangeTarget(root, path)
   const item = findChangeTarget(root, path.slice(0, -1))
-  if (!root || !target || !isEntry(target.child) || item?.parent.type !== 'sequence') return undefined
-  if (item.value !== target.parent || target.parent.type !== 'mapping' || target.parent.entries.length < 2)
+  if (!root || !changeTarget || !isEntry(changeTarget.child) || item?.parent.type !== 'sequence') return undefined
+  if (item.value !== changeTarget.parent || changeTarget.parent.type !== 'mapping' || changeTarget.parent.entries.length < 2)
     return undefined
-  if (!canMoveSubtrees(root, [target.child.key, target.child.value], item.child.end)) return undefined
-  const edits = target.parent.flow
-    ? addBraced(document, target, target.child, item, lastKeyOf(path.slice(0, -1)))
-    : placeInBlock(document, item.parent, item.index + 1, itemOf(document, target, item))
+  if (!canMoveSubtrees(root, [changeTarget.child.key, changeTarget.child.value], item.child.end)) return undefined
+  const edits = changeTarget.parent.flow
+    ? addBraced(document, changeTarget, changeTarget.child, item, lastKeyOf(path.slice(0, -1)))
+    : placeInBlock(document, item.parent, item.index + 1, itemOf(document, changeTarget, item))
   return edits && { edits, next: [{ op: 'remove', path }] }
 }
 
@@ -42,13 +42,13 @@ function itemOf(document: YamlDocument, { parent, index }: ChangeTarget, item: C
 
 function addBraced(
   document: YamlDocument,
-  target: ChangeTarget,
+  changeTarget: ChangeTarget,
   entry: Entry,
   item: ChangeTarget,
   key: string,
 ): SpanEdit[] | undefined {
   const { parent, index, child, value, above } = item
-  const lines = bracedLines(document, target, entry)
+  const lines = bracedLines(document, changeTarget, entry)
   if (!lines) return undefined
   if (parent.flow) return addToFlow(document, parent, index + 1, lines, detectStyleAround(document, parent, key, above))
   const gap = Math.max(value.start - child.start, 2)

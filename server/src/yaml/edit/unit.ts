@@ -11,7 +11,7 @@ import {
   startsLine,
 } from './lines.ts'
 import { offsetAfterColon } from './slot.ts'
-import { isBlockCollection, isEntry } from './target.ts'
+import { isBlockCollection, isEntry } from './change-target.ts'
 
 /** The lines of a child of a block collection. */
 export interface Unit {

@@ -25,8 +25,8 @@ export const buildMatchBoxes = (rules: readonly AuditRule[], kind: RequestKind, 
     const box = { rule, user: setOf(rule.users), groups: setOf(rule.userGroups), verb: setOf(rule.verbs) }
     if (kind === 'url') return [{ ...box, path: setOf(rule.nonResourceURLs) }]
     const namespace = setOf(rule.namespaces)
-    const targets = rule.resources.length === 0 ? [{}] : rule.resources.flatMap(entry => targetsOf(entry, version))
-    return targets.map(target => Object.assign({ namespace }, box, target))
+    const targetBoxes = rule.resources.length === 0 ? [{}] : rule.resources.flatMap(entry => targetsOf(entry, version))
+    return targetBoxes.map(targetBox => Object.assign({ namespace }, box, targetBox))
   })
 
 const setOf = (values: readonly string[]) => (values.length === 0 ? undefined : new Set(values))

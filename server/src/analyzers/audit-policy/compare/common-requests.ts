@@ -107,15 +107,15 @@ function isSent(part: Part, request: RequestAttributes): boolean {
   const { apiGroup, resource, subresource, verb, namespace, name } = request
   if (!request.resourceRequest) return true
   const known = findResourceInGroup(apiGroup, resource)
-  const target = subresource === '' ? known : known?.subresources.get(subresource)
+  const requestTarget = subresource === '' ? known : known?.subresources.get(subresource)
   const isList = subresource === '' && (verb === 'list' || verb === 'watch')
   const isNameless = subresource === '' && (verb === 'create' || verb === 'deletecollection')
   switch (part) {
     case 'resource':
     case 'subresource':
-      return target !== undefined || !isBuiltInGroup(apiGroup)
+      return requestTarget !== undefined || !isBuiltInGroup(apiGroup)
     case 'verb':
-      return target?.verbs?.includes(verb) ?? verb !== ''
+      return requestTarget?.verbs?.includes(verb) ?? verb !== ''
     case 'namespace':
       // A Namespace is in the namespace of its name.
       if (isNamespaceRequest(request)) return (namespace === '') === (isList || isNameless)

@@ -17,20 +17,20 @@ export function buildRareRequest(rule: AuditRule, version: Minor): RequestAttrib
   const resourceRequest = !isUrlRule(rule) && (isResourceRule(rule) || rareVerb(rule, 'url') === undefined)
   const verb = rareVerb(rule, resourceRequest ? 'resource' : 'url')
   if (verb === undefined) return undefined
-  const target = resourceRequest ? resourceTarget(rule, version) : urlTarget(rule)
-  if (target === undefined) return undefined
+  const requestTarget = resourceRequest ? resourceTarget(rule, version) : urlTarget(rule)
+  if (requestTarget === undefined) return undefined
   return {
     user: rule.users[0] ?? UNHEARD_OF,
     groups: rule.userGroups.slice(0, 1),
     verb,
     resourceRequest,
-    apiGroup: target.apiGroup ?? '',
+    apiGroup: requestTarget.apiGroup ?? '',
     apiVersion: '',
-    resource: target.resource ?? '',
-    subresource: target.subresource ?? '',
-    namespace: target.namespace ?? '',
-    name: target.name ?? '',
-    path: target.path ?? '',
+    resource: requestTarget.resource ?? '',
+    subresource: requestTarget.subresource ?? '',
+    namespace: requestTarget.namespace ?? '',
+    name: requestTarget.name ?? '',
+    path: requestTarget.path ?? '',
   }
 }
 
@@ -54,8 +54,8 @@ function resourceTarget(rule: AuditRule, version: Minor): KnownAttributes | unde
     return { apiGroup: UNHEARD_OF, resource: UNHEARD_OF, namespace, name: UNHEARD_OF }
   }
   for (const entry of rule.resources) {
-    const target = entryTarget(entry, version)
-    if (target !== undefined) return { ...target, namespace }
+    const requestTarget = entryTarget(entry, version)
+    if (requestTarget !== undefined) return { ...requestTarget, namespace }
   }
   return undefined
 }

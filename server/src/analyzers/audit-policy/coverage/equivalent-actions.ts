@@ -21,11 +21,11 @@ export function listEquivalentActions(action: string, request: RequestAttributes
   const served = (subresource === '' ? known : known?.subresources.get(subresource))?.verbs ?? []
   // To create a subresource, such as exec or token, is a call and stores nothing.
   if (verb === 'create' && subresource !== '') return []
-  const [, target] = action.split(' ')
+  const [, requestTarget] = action.split(' ')
   const scope = known?.namespaced ? ` -n ${namespace}` : ''
   return [...(SAME_EFFECT[verb] ?? []), ...(verb === 'create' && isCreatedByUpdate(request) ? ['update'] : [])]
     .filter(otherVerb => served.includes(otherVerb))
     .map(
-      otherVerb => `${otherVerb} ${target}${otherVerb === 'deletecollection' ? '' : ` ${name || 'example'}`}${scope}`,
+      otherVerb => `${otherVerb} ${requestTarget}${otherVerb === 'deletecollection' ? '' : ` ${name || 'example'}`}${scope}`,
     )
 }

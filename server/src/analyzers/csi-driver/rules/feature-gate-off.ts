@@ -24,11 +24,11 @@ export default defineRule<DriverRuleContext>()({
     dropped:
       'kube-apiserver {version} drops this field, because the feature gate {gate} is off. If the cluster has it on, set it in featureGates.',
   },
-  check(target, { report, version }) {
-    const { driver, serving } = target
+  check(context, { report, version }) {
+    const { driver, serving } = context
     for (const field of listDroppedDriverFields(driver, serving)) {
       const { 'x-gate': gate, default: unset }: Schema = specFields[field]
-      if (!gate || driver[field] === unset || findFieldTemplateGuards(target, field).length > 0) continue
+      if (!gate || driver[field] === unset || findFieldTemplateGuards(context, field).length > 0) continue
       report('dropped', atEntry(driverFieldPath(driver, field)), { gate, version: formatMinor(version) })
     }
   },

@@ -30,13 +30,13 @@ export default defineRule<DriverRuleContext>()({
   messages: {
     both: 'Mounts fail on nodes that still run the old driver, because it does not find the tokens. Roll out DaemonSet {name} first, then set this field.',
   },
-  check(target, { report }) {
-    const { kept, serving, clusterContext, object, areTogether } = target
+  check(context, { report }) {
+    const { kept, serving, clusterContext, object, areTogether } = context
     if (kept.serviceAccountTokenInSecrets !== true || serving.old?.serviceAccountTokenInSecrets === true) return
-    if (!clusterContext || findFieldTemplateGuards(target, FIELD).length > 0) return
+    if (!clusterContext || findFieldTemplateGuards(context, FIELD).length > 0) return
     const plugins = findDriverPlugins(object, clusterContext, areTogether).filter(
       ({ workload }) =>
-        workload.kind === 'DaemonSet' && areTogether(object, workload.object) && arrives(workload, target),
+        workload.kind === 'DaemonSet' && areTogether(object, workload.object) && arrives(workload, context),
     )
     // Charts often have a second DaemonSet for Windows, which few clusters run.
     const plugin = plugins.find(({ workload }) => !isForWindows(workload)) ?? plugins[0]

@@ -46,15 +46,15 @@ export default defineRule<DriverRuleContext>()({
     chart:
       'Kubernetes {oldest} drops this field, but chart {chart} supports that version ({kubeVersion}). Add the condition semverCompare ">=1.35.0-0".',
   },
-  check(target, { report }) {
-    const { tooNew, driver, object } = target
+  check(context, { report }) {
+    const { tooNew, driver, object } = context
     const path = driverFieldPath(driver, FIELD)
     if (tooNew.includes(FIELD)) {
       const fixes = [{ title: `Remove ${FIELD}`, changes: [{ op: 'remove', path } as const] }]
       return report('unknown', atKey(path), {}, { fixes, apiServer: unknownSpecFieldVerdict(FIELD) })
     }
-    const chart = driver.given.has(FIELD) && target.chart?.()
-    if (!chart || isGuarded(target)) return
+    const chart = driver.given.has(FIELD) && context.chart?.()
+    if (!chart || isGuarded(context)) return
     const oldest = BEFORE.find(minor => minorMeetsConstraint(minor, chart.kubeVersion))
     if (oldest === undefined) return
     const { name, kubeVersion } = chart
@@ -69,9 +69,9 @@ export default defineRule<DriverRuleContext>()({
 const BEFORE: readonly Minor[] = Array.from({ length: 35 - OLDEST }, (_, i) => OLDEST + i)
 
 /** The cluster version decides, or a chart value that leaves out this field but keeps the tokens. */
-function isGuarded(target: DriverRuleContext): boolean {
-  const shared = findFieldTemplateGuards(target, 'tokenRequests')
-  return findFieldTemplateGuards(target, FIELD).some(
+function isGuarded(context: DriverRuleContext): boolean {
+  const shared = findFieldTemplateGuards(context, 'tokenRequests')
+  return findFieldTemplateGuards(context, FIELD).some(
     condition => condition.includes('.KubeVersion') || (condition.includes('.Values') && !shared.includes(condition)),
   )
 }

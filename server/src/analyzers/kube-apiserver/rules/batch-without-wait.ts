@@ -17,17 +17,17 @@ export default defineRule<ServerContext>()({
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS, WAIT_FLAG] }),
   },
   messages: { busy: 'kube-apiserver uses a whole CPU core: its batches never wait for events. Set --{name} to 1s.' },
-  check(target, { version, report }) {
-    const { server, flags } = target
-    if (flags.bad.length > 0 || !isServerFlagSet(target, 'audit-policy-file')) return
+  check(context, { version, report }) {
+    const { server, flags } = context
+    if (flags.bad.length > 0 || !isServerFlagSet(context, 'audit-policy-file')) return
     for (const [prefix, backend] of Object.entries(BACKENDS)) {
       const numberOf = (type: 'int' | 'duration', name: string) => {
-        const parsed = parseFlagValue(type, flagValueOrDefault(target, name, version))
+        const parsed = parseFlagValue(type, flagValueOrDefault(context, name, version))
         return 'value' in parsed ? Number(parsed.value) : Number.NaN
       }
       const [name, size] = [`${prefix}batch-max-wait`, `${prefix}batch-max-size`]
       const isBatched =
-        isServerFlagSet(target, backend) && flagValueOrDefault(target, `${prefix}mode`, version) === 'batch'
+        isServerFlagSet(context, backend) && flagValueOrDefault(context, `${prefix}mode`, version) === 'batch'
       const wait = flags.given.get(name)
       const cause = wait ?? (server.incomplete ? undefined : flags.given.get(size))
       if (!cause || !isBatched || !(numberOf('int', size) > 1 && numberOf('duration', name) <= 0)) continue

@@ -39,16 +39,16 @@ export default defineRule<ServerContext>()({
     volume: 'kube-apiserver does not start: the pod has no volume with the name of this mount.',
     empty: 'kube-apiserver does not start: the {file} is in a new, empty volume.',
   },
-  check(target, { report }) {
-    const { server } = target
+  check(context, { report }) {
+    const { server } = context
     for (const [name, file] of Object.entries(FILES)) {
-      const given = target.flags.given.get(name)
-      if (!given || !isFlagFileRead(target, name)) continue
+      const given = context.flags.given.get(name)
+      if (!given || !isFlagFileRead(context, name)) continue
       const mistake = findPathMistake(given.text)
       if (mistake) report(mistake, atEntry(given.path), { name }, { fixes: unquoteFlagFixes(server, given) })
-      const flag = resolveFileFlag(target, name)
+      const flag = resolveFileFlag(context, name)
       if (!flag) continue
-      const mount = findMountOfPath(flag.value, target)
+      const mount = findMountOfPath(flag.value, context)
       const data = { path: flag.value, file }
       const added = { ...createPolicyMount(flag.value), ...(name !== 'audit-policy-file' && { name: 'audit-webhook' }) }
       const fixes = mountFromNodeFixes(server, added)

@@ -35,17 +35,17 @@ export default defineRule<ServerContext>()({
     volume: 'kube-apiserver does not start: the pod has no volume with the name of this mount.',
     file: 'The audit log cannot be rotated: a mounted file cannot be renamed. Mount its folder instead.',
   },
-  check(target, { report }) {
-    const { server } = target
-    const given = target.flags.given.get('audit-log-path')
+  check(context, { report }) {
+    const { server } = context
+    const given = context.flags.given.get('audit-log-path')
     if (given && findPathMistake(given.text) === 'quotes')
       report('quotes', atEntry(given.path), {}, { fixes: unquoteFlagFixes(server, given) })
-    const log = resolveFileFlag(target, 'audit-log-path')
+    const log = resolveFileFlag(context, 'audit-log-path')
     if (!log) return
-    const mount = findMountOfPath(log.value, target)
+    const mount = findMountOfPath(log.value, context)
     if (log.value.endsWith('/')) return report('slash', atEntry(log.path), {}, { severity: 'error' })
     const isInMountedFile = mount && !server.incomplete && isBelowMountedFile(log.value, mount)
-    const file = isInMountedFile ? mount.mountPath : resolveFileFlag(target, 'audit-policy-file')?.value
+    const file = isInMountedFile ? mount.mountPath : resolveFileFlag(context, 'audit-policy-file')?.value
     if (file !== undefined && file !== log.value && isWithinFolder(log.value, file))
       return report('below', atEntry(log.path), { path: file }, { severity: 'error' })
     const added = createLogMount(log.value)

@@ -13,17 +13,17 @@ const fillsDisk = defineCheck<ServerContext>()({
     kept: 'Old log files are never deleted. Set --audit-log-maxbackup or --audit-log-maxage.',
     unlimited: 'With --audit-log-maxsize=0 the log file is never replaced by a new one, so it grows without limit.',
   },
-  check(target, { version, report }) {
-    const { server } = target
-    const log = resolveFileFlag(target, 'audit-log-path')
+  check(context, { version, report }) {
+    const { server } = context
+    const log = resolveFileFlag(context, 'audit-log-path')
     // A flag that is not readable may limit it.
-    if (!log || server.incomplete || target.flags.bad.length > 0) return
-    const isZero = (name: string) => Number(flagValueOrDefault(target, name, version)) === 0
-    const size = target.flags.given.get('audit-log-maxsize')
+    if (!log || server.incomplete || context.flags.bad.length > 0) return
+    const isZero = (name: string) => Number(flagValueOrDefault(context, name, version)) === 0
+    const size = context.flags.given.get('audit-log-maxsize')
     if (size && version >= ZERO_IS_UNLIMITED && isZero(size.name))
       report('unlimited', atEntry(size.path), {}, { fixes: setFlagFixes(server, size, '100') })
     if (!isZero('audit-log-maxage') || !isZero('audit-log-maxbackup')) return
-    const given = target.flags.given.get('audit-log-maxbackup')
+    const given = context.flags.given.get('audit-log-maxbackup')
     const changes = server.add({ arguments: { 'audit-log-maxbackup': '10' }, mounts: [] })
     const fixes = given ? setFlagFixes(server, given, '10') : [{ title: 'Keep ten old log files', changes }]
     report('kept', atEntry(log.path), {}, { fixes })
@@ -38,15 +38,15 @@ const keptBriefly = defineCheck<ServerContext>()({
     brief:
       'Only the last {size} MB of the audit log are kept. At 20 events per second, that is about {minutes} minutes.',
   },
-  check(target, { version, report }) {
-    const flag = target.flags.given.get('audit-log-maxsize')
-    if (!flag || !resolveFileFlag(target, 'audit-log-path') || isServerFlagSet(target, 'audit-webhook-config-file'))
+  check(context, { version, report }) {
+    const flag = context.flags.given.get('audit-log-maxsize')
+    if (!flag || !resolveFileFlag(context, 'audit-log-path') || isServerFlagSet(context, 'audit-webhook-config-file'))
       return
-    const backups = Number(flagValueOrDefault(target, 'audit-log-maxbackup', version))
+    const backups = Number(flagValueOrDefault(context, 'audit-log-maxbackup', version))
     const size = Number(flag.value) * (backups + 1)
     const minutes = Math.round(size / MEGABYTES_PER_MINUTE)
     if (backups > 0 && size > 0 && minutes < 60)
-      report('brief', atEntry(flag.path), { size, minutes }, { fixes: setFlagFixes(target.server, flag, '100') })
+      report('brief', atEntry(flag.path), { size, minutes }, { fixes: setFlagFixes(context.server, flag, '100') })
   },
 })
 

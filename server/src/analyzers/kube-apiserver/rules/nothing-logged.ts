@@ -20,15 +20,15 @@ export default defineRule<ServerContext>()({
     backend: 'Nothing is logged: there is a policy, but neither --audit-log-path nor --audit-webhook-config-file.',
     policy: 'Nothing is logged: without --audit-policy-file there is no policy.',
   },
-  check(target, { version, report }) {
-    const { server, flags } = target
+  check(context, { version, report }) {
+    const { server, flags } = context
     if (server.incomplete || flags.bad.length > 0) return
-    const backend = BACKENDS.find(name => isServerFlagSet(target, name))
+    const backend = BACKENDS.find(name => isServerFlagSet(context, name))
     const policy = flags.given.get('audit-policy-file')
     if (backend === undefined && policy && policy.text !== '')
-      report('backend', atEntry(policy.path), {}, { fixes: addAuditLogFixes(target, version) })
+      report('backend', atEntry(policy.path), {}, { fixes: addAuditLogFixes(context, version) })
     const log = backend === undefined ? undefined : flags.given.get(backend)
-    if (log && !isServerFlagSet(target, 'audit-policy-file'))
-      report('policy', atEntry(log.path), {}, { fixes: addAuditPolicyFixes(target) })
+    if (log && !isServerFlagSet(context, 'audit-policy-file'))
+      report('policy', atEntry(log.path), {}, { fixes: addAuditPolicyFixes(context) })
   },
 })

@@ -20,10 +20,10 @@ export default defineRule<ServerContext>()({
     unused: '--{name} has no effect {reason}.',
     deprecated: '--{name} is deprecated. Use --{suggestion}.',
   },
-  check(target, { version, report }) {
-    for (const { name, path } of target.flags.given.values()) {
+  check(context, { version, report }) {
+    for (const { name, path } of context.flags.given.values()) {
       const suggestion = findFlagDefinition(name)?.replacedBy
-      const reason = whyUnused(name, target, version)
+      const reason = whyUnused(name, context, version)
       if (reason !== undefined) report('unused', atEntry(path), { name, reason }, { tags: ['unnecessary'] })
       else if (suggestion !== undefined)
         report('deprecated', atEntry(path), { name, suggestion }, { tags: ['deprecated'] })
@@ -33,14 +33,14 @@ export default defineRule<ServerContext>()({
 
 const ROTATION = ['audit-log-maxage', 'audit-log-maxbackup', 'audit-log-maxsize', 'audit-log-compress']
 
-function whyUnused(name: string, target: ServerContext, version: Minor): string | undefined {
+function whyUnused(name: string, context: ServerContext, version: Minor): string | undefined {
   const [prefix, backend] = Object.entries(BACKENDS).find(([prefix]) => name.startsWith(prefix)) ?? []
-  if (prefix === undefined || backend === undefined || name === backend || target.server.incomplete) return undefined
-  if (!isServerFlagSet(target, backend)) return `without --${backend}`
-  if (ROTATION.includes(name) && flagValueOrDefault(target, backend, version) === '-') return 'on standard output'
-  const mode = flagValueOrDefault(target, `${prefix}mode`, version)
+  if (prefix === undefined || backend === undefined || name === backend || context.server.incomplete) return undefined
+  if (!isServerFlagSet(context, backend)) return `without --${backend}`
+  if (ROTATION.includes(name) && flagValueOrDefault(context, backend, version) === '-') return 'on standard output'
+  const mode = flagValueOrDefault(context, `${prefix}mode`, version)
   const isForBatches = name.startsWith(`${prefix}batch-`) && !name.endsWith('initial-backoff')
   if (isForBatches && mode !== 'batch' && !hasPlaceholder(mode)) return `in mode "${mode}"`
-  const isTruncated = flagValueOrDefault(target, `${prefix}truncate-enabled`, version) !== 'false'
+  const isTruncated = flagValueOrDefault(context, `${prefix}truncate-enabled`, version) !== 'false'
   return name.startsWith(`${prefix}truncate-max`) && !isTruncated ? `without --${prefix}truncate-enabled` : undefined
 }

@@ -4,10 +4,10 @@ import { createPeer, type NetworkPolicy, type Peer } from '../model.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
 /** The checked policy as the evaluator has it; undefined if a part of it is unknown. */
-export const findCheckedPolicy = (target: PolicyContext): IndexedPolicy | undefined =>
-  target.policy.incomplete || !isFinalObject(target.object)
+export const findCheckedPolicy = (context: PolicyContext): IndexedPolicy | undefined =>
+  context.policy.incomplete || !isFinalObject(context.object)
     ? undefined
-    : target.index.ofOtherKinds.find(indexed => !isOtherPolicy(target, indexed))
+    : context.index.ofOtherKinds.find(indexed => !isOtherPolicy(context, indexed))
 
 export const subjectAsPeer = ({ path, podSelector, extension }: NetworkPolicy): Peer =>
   createPeer({ index: 0, path, podSelector, namespaceSelector: extension?.namespaceSelector })

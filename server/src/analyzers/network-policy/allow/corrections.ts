@@ -51,12 +51,12 @@ export function findSideCorrection(
 function correctRule(
   denying: DenyingSide,
   indexed: IndexedPolicy,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): SideCorrection | undefined {
   const { side, subject, peer, ports } = denying
   const ends = { otherEnd: peer, destination: side === 'egress' ? peer : subject }
   const corrections = indexed.policy[side]
-    .flatMap(rule => ports.map(port => findRuleCorrections(rule, { ...ends, port }, target)))
+    .flatMap(rule => ports.map(port => findRuleCorrections(rule, { ...ends, port }, context)))
     .find(ofRule => haveEvidence(ofRule, ['warning', 'connection']))
   if (!corrections) return undefined
   const place = `NetworkPolicy ${indexed.title}`
@@ -86,10 +86,10 @@ const closesOnlyPort = ({ before }: ConnectionChange, { part }: RuleCorrection):
 function correctSubject(
   { subject, side }: DenyingSide,
   indexed: IndexedPolicy,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): SideCorrection | undefined {
   const { policy, object, title } = indexed
-  const mistake = policy[side].length > 0 ? diagnoseSubject(target) : undefined
+  const mistake = policy[side].length > 0 ? diagnoseSubject(context) : undefined
   const fix = mistake && planSubjectFix(mistake, policy.podSelector, subject)
   if (!fix) return undefined
   const place = `NetworkPolicy ${title}`

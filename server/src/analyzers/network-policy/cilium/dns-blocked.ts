@@ -16,16 +16,16 @@ export default defineCheck<PolicyContext>()({
       'Pods such as "{pod}" cannot resolve DNS names: no egress rule allows the cluster DNS (port 53, UDP and TCP).',
     deny: 'Pods such as "{pod}" cannot resolve DNS names: a deny rule also denies all egress that no rule allows. Set enableDefaultDeny.egress to false.',
   },
-  check(target, { report }) {
-    if (!isFinalObject(target.object)) return
-    for (const checkedPolicy of target.index.ofOtherKinds.filter(indexed => !isOtherPolicy(target, indexed))) {
+  check(context, { report }) {
+    if (!isFinalObject(context.object)) return
+    for (const checkedPolicy of context.index.ofOtherKinds.filter(indexed => !isOtherPolicy(context, indexed))) {
       const rule =
         checkedPolicy.policy.egress.find(needsNames) ??
         checkedPolicy.policy.egress.find(
           egressRule => egressRule.action && !egressRule.noMatch && egressRule.when === true,
         )
       const pod =
-        rule && checkedPolicy.policy.extension?.isolates.includes('Egress') && findBlocked(checkedPolicy, target)
+        rule && checkedPolicy.policy.extension?.isolates.includes('Egress') && findBlocked(checkedPolicy, context)
       if (pod) report(rule.action ? 'deny' : 'allow', atKey(rule.path.slice(0, -1)), { pod: pod.name })
     }
   },
@@ -35,11 +35,11 @@ export default defineCheck<PolicyContext>()({
 const needsNames = ({ action, peers }: NetworkPolicyRule): boolean =>
   !action && peers.some(({ podSelector, target }) => podSelector || target?.type === 'domain')
 
-function findBlocked(checkedPolicy: IndexedPolicy, target: PolicyContext) {
-  const { cluster, evaluator } = target
+function findBlocked(checkedPolicy: IndexedPolicy, context: PolicyContext) {
+  const { cluster, evaluator } = context
   const workloads =
     checkedPolicy.namespace === CLUSTER_WIDE ? cluster.workloads : cluster.workloadsIn(checkedPolicy.namespace)
-  const policiesWithoutDnsRule = once(() => new Set(listMissingDnsRules(target).map(({ names }) => names.indexed)))
+  const policiesWithoutDnsRule = once(() => new Set(listMissingDnsRules(context).map(({ names }) => names.indexed)))
   return workloads.find(workload => {
     if (workload.hostNetwork || workload.incomplete) return false
     const pod = cluster.memo(createEndpointCache)(workload)
@@ -47,7 +47,7 @@ function findBlocked(checkedPolicy: IndexedPolicy, target: PolicyContext) {
     // A NetworkPolicy with egress rules reports it, and has a fix.
     if (policies.some(({ indexed: { policy } }) => !policy.extension && policy.egress.length > 0)) return false
     const isSelected = policies.some(selected => selected.indexed === checkedPolicy && selected.selects === true)
-    if (!isSelected || mayReachDns(pod, 'UDP', target) || isDecidedElsewhere(pod, 'Egress', target)) return false
+    if (!isSelected || mayReachDns(pod, 'UDP', context) || isDecidedElsewhere(pod, 'Egress', context)) return false
     // The missing dns rule is reported instead, and its fix also allows DNS.
     return !policies.some(({ indexed }) => policiesWithoutDnsRule().has(indexed))
   })

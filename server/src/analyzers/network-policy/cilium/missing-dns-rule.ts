@@ -20,13 +20,13 @@ export default defineCheck<PolicyContext>()({
       'toFQDNs allows nothing here: Cilium learns the addresses of names through a dns rule, and these pods have none. Add one for port 53.',
     port: 'toFQDNs in {policies} allows nothing: this rule allows DNS without rules.dns, so Cilium learns no addresses. Add a dns rule.',
   },
-  check(target, { report }) {
-    if (!isFinalObject(target.object)) return
-    const missingHere = listMissingDnsRules(target).filter(({ indexed }) => !isOtherPolicy(target, indexed))
+  check(context, { report }) {
+    if (!isFinalObject(context.object)) return
+    const missingHere = listMissingDnsRules(context).filter(({ indexed }) => !isOtherPolicy(context, indexed))
     for (const [rule, sameCause] of groupBy(missingHere, missing => missing.rule)) {
       const [first] = sameCause
       if (!first) continue
-      const fixes = [first.indexed.policy.extension ? addDnsRuleFix(first) : addCiliumPolicyFix(target)]
+      const fixes = [first.indexed.policy.extension ? addDnsRuleFix(first) : addCiliumPolicyFix(context)]
       if (rule === first.names.rule) {
         report('names', atNames(rule), {}, { fixes })
         continue
@@ -41,7 +41,7 @@ export default defineCheck<PolicyContext>()({
       // A rule that serves only its own policy does not show that the cluster has no shared one.
       const isDoubtful =
         sameCause.every(({ names }) => names.indexed === first.indexed) &&
-        mayBeInGap(target.cluster, CILIUM_KINDS.kinds)
+        mayBeInGap(context.cluster, CILIUM_KINDS.kinds)
       const extra = { related, fixes, ...(isDoubtful && { severity: 'information' as const }) }
       report('port', atValue(rule.ports.find(isForDns)?.path ?? rule.path), { policies }, extra)
     }

@@ -30,12 +30,12 @@ export interface MissingDnsRule extends RuleOfPolicy {
 }
 
 /** Lists where the dns rules are missing: at a rule for the DNS port in the same deployment, or else at toFQDNs. */
-export function listMissingDnsRules(target: PolicyContext): MissingDnsRule[] {
-  if (!target.hasDeployed) return []
+export function listMissingDnsRules(context: PolicyContext): MissingDnsRule[] {
+  if (!context.hasDeployed) return []
   // A policy for the whole cluster can be in the gap of any namespace.
-  const hasGap = mayBeInGap(target.cluster, CILIUM_KINDS.kinds)
-  return getUnlearnedNames(target).flatMap(names => {
-    const portRule = names.portRules.find(({ indexed }) => target.areTogether(indexed.object, names.indexed.object))
+  const hasGap = mayBeInGap(context.cluster, CILIUM_KINDS.kinds)
+  return getUnlearnedNames(context).flatMap(names => {
+    const portRule = names.portRules.find(({ indexed }) => context.areTogether(indexed.object, names.indexed.object))
     if (portRule) return [{ ...portRule, names }]
     return hasGap ? [] : [{ indexed: names.indexed, rule: names.rule, names }]
   })

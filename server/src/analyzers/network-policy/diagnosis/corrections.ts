@@ -45,16 +45,16 @@ export interface SideOfConnection {
 export function findRuleCorrections(
   rule: NetworkPolicyRule,
   ends: SideOfConnection,
-  target: PolicyInCluster,
+  policyInCluster: PolicyInCluster,
 ): RuleCorrection[] {
-  if (target.policy.extension) return []
+  if (policyInCluster.policy.extension) return []
   const { otherEnd, destination, port } = ends
-  const context = { namespace: namespaceOfPolicy(target.policy) }
+  const context = { namespace: namespaceOfPolicy(policyInCluster.policy) }
   const hasPeer = (candidate: NetworkPolicyRule) => matchPeers(candidate, otherEnd, context) !== false
   const hasPort = (candidate: NetworkPolicyRule) => opensPort(candidate, port.protocol, port.port, destination)
   const parts = [
-    { matches: hasPeer, listCorrections: () => listPeerCorrections(rule, target) },
-    { matches: hasPort, listCorrections: () => listPortCorrections(rule, ends, target) },
+    { matches: hasPeer, listCorrections: () => listPeerCorrections(rule, policyInCluster) },
+    { matches: hasPort, listCorrections: () => listPortCorrections(rule, ends, policyInCluster) },
   ]
   const corrections: RuleCorrection[] = []
   for (const { matches, listCorrections } of parts) {
@@ -70,28 +70,28 @@ export function findRuleCorrections(
 export const haveEvidence = (corrections: readonly RuleCorrection[], accepted: readonly Evidence[]): boolean =>
   corrections.length > 0 && corrections.every(({ evidence }) => accepted.includes(evidence))
 
-const listPeerCorrections = (rule: NetworkPolicyRule, target: PolicyInCluster): RuleCorrection[] =>
-  rule.peers.flatMap(peer => correctPeer(peer, diagnosePeer(peer, rule, target), rule) ?? [])
+const listPeerCorrections = (rule: NetworkPolicyRule, context: PolicyInCluster): RuleCorrection[] =>
+  rule.peers.flatMap(peer => correctPeer(peer, diagnosePeer(peer, rule, context), rule) ?? [])
 
 function listPortCorrections(
   rule: NetworkPolicyRule,
   { destination, port }: SideOfConnection,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): RuleCorrection[] {
   if (destination.type === 'address') return []
   const wanted = { ...port, pod: destination }
   const replacements = [
-    ...diagnosePorts(rule, target).map(mistake => replaceDiagnosedPort(mistake, wanted, target)),
-    findWrongPortName(rule, wanted, target),
-    findMistypedPortNumber(rule, wanted, target),
+    ...diagnosePorts(rule, context).map(mistake => replaceDiagnosedPort(mistake, wanted, context)),
+    findWrongPortName(rule, wanted, context),
+    findMistypedPortNumber(rule, wanted, context),
   ]
   return replacements.flatMap(replacement => (replacement ? correctPort(replacement, rule) : []))
 }
 
 /** If all ports of the pods are closed, the diagnosis names only the first, but any of them can be meant. */
-function replaceDiagnosedPort(mistake: PortMistake, wanted: WantedPort, target: PolicyInCluster): PortReplacement {
+function replaceDiagnosedPort(mistake: PortMistake, wanted: WantedPort, context: PolicyInCluster): PortReplacement {
   const { type, port, meant, isCertain } = mistake
-  const isForWanted = type === 'closed' && isServedByPod(wanted, target)
+  const isForWanted = type === 'closed' && isServedByPod(wanted, context)
   return { port, meant: isForWanted ? wanted.port : meant.number, evidence: isCertain ? 'warning' : 'weak' }
 }
 

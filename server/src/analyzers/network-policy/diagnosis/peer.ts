@@ -23,15 +23,15 @@ export type PeerMistake =
   | { type: 'elsewhere'; namespace: string }
 
 /** undefined if the peer matches a pod, or nothing shows what it was meant for. */
-export function diagnosePeer(peer: Peer, rule: NetworkPolicyRule, target: PolicyInCluster): PeerMistake | undefined {
-  return findDnsTypo(peer, target) ?? findNamespaceTypo(peer, target) ?? diagnosePods(peer, rule, target)
+export function diagnosePeer(peer: Peer, rule: NetworkPolicyRule, context: PolicyInCluster): PeerMistake | undefined {
+  return findDnsTypo(peer, context) ?? findNamespaceTypo(peer, context) ?? diagnosePods(peer, rule, context)
 }
 
 /** Whether a peer asks for labels that no pod in the files has. */
-export function isPeerWithoutPods(peer: Peer, target: PolicyInCluster): boolean {
+export function isPeerWithoutPods(peer: Peer, context: PolicyInCluster): boolean {
   const { podSelector } = peer
-  if (!podSelector || isForClusterDns(peer, target)) return false
-  return matchesNoWorkload(podSelector, namespacesOfPeer(peer, target), target)
+  if (!podSelector || isForClusterDns(peer, context)) return false
+  return matchesNoWorkload(podSelector, namespacesOfPeer(peer, context), context)
 }
 
 /** Every cluster has these labels, so they need no pod or Namespace in the files. */
@@ -63,9 +63,9 @@ function isUsed([key, value]: Label, { namespaces, workloads, workloadsIn }: Man
 }
 
 /** The label "name" is left to netpol/namespace-label-unknown. */
-function findNamespaceTypo({ namespaceSelector: selector }: Peer, target: PolicyInCluster): PeerMistake | undefined {
+function findNamespaceTypo({ namespaceSelector: selector }: Peer, context: PolicyInCluster): PeerMistake | undefined {
   if (!selector || selector.incomplete || selectsAll(selector) || selector.matchLabels.has('name')) return undefined
-  const { cluster, lookup } = target
+  const { cluster, lookup } = context
   const namespaces = [...cluster.namespaces.values()]
   if (namespaces.some(({ incomplete, labels }) => incomplete || selectsLabels(selector, labels))) return undefined
   if (lookup.namespaces.some(name => selectsLabels(selector, cluster.namespaceLabels(name)))) return undefined
@@ -76,14 +76,14 @@ function findNamespaceTypo({ namespaceSelector: selector }: Peer, target: Policy
   return typo && { type: 'namespace-typo', typo, field: 'namespaceSelector' }
 }
 
-function diagnosePods(peer: Peer, rule: NetworkPolicyRule, target: PolicyInCluster): PeerMistake | undefined {
+function diagnosePods(peer: Peer, rule: NetworkPolicyRule, context: PolicyInCluster): PeerMistake | undefined {
   const { podSelector, namespaceSelector } = peer
-  if (!podSelector || namespaceSelector?.incomplete || isForClusterDns(peer, target)) return undefined
-  const mistake = diagnosePodSelector(podSelector, namespacesOfPeer(peer, target), target)
-  if (!mistake) return namespaceSelector ? undefined : findOnlyNamespace(podSelector, target)
+  if (!podSelector || namespaceSelector?.incomplete || isForClusterDns(peer, context)) return undefined
+  const mistake = diagnosePodSelector(podSelector, namespacesOfPeer(peer, context), context)
+  if (!mistake) return namespaceSelector ? undefined : findOnlyNamespace(podSelector, context)
   if (mistake.type !== 'pod-typo' || !mistake.isCertain) return mistake
   const correctedPeer = { ...peer, podSelector: withoutTypo(podSelector, mistake.typo) }
-  return { ...mistake, isCertain: !isAdmittedAlready(correctedPeer, rule, target) }
+  return { ...mistake, isCertain: !isAdmittedAlready(correctedPeer, rule, context) }
 }
 
 /** Every cluster has a DNS, even if the files show only other workloads of its namespace. */
@@ -93,14 +93,14 @@ const isForClusterDns = ({ podSelector, namespaceSelector }: Peer, { cluster }: 
   (!namespaceSelector || selectsLabels(namespaceSelector, cluster.namespaceLabels('kube-system')))
 
 /** A rule that lists both "boat" and "boats" means two programs. */
-function isAdmittedAlready(correctedPeer: Peer, { peers }: NetworkPolicyRule, target: PolicyInCluster): boolean {
-  const admittedPods = new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))
-  return podsMatchingPeer(correctedPeer, target).every(pod => admittedPods.has(pod))
+function isAdmittedAlready(correctedPeer: Peer, { peers }: NetworkPolicyRule, context: PolicyInCluster): boolean {
+  const admittedPods = new Set(peers.flatMap(peer => podsMatchingPeer(peer, context)))
+  return podsMatchingPeer(correctedPeer, context).every(pod => admittedPods.has(pod))
 }
 
 /** The only namespace with pods that the selector matches, if the policy's namespace has other pods. */
-function findOnlyNamespace(selector: LabelSelector, target: PolicyInCluster): PeerMistake | undefined {
-  const { cluster, lookup, policy } = target
+function findOnlyNamespace(selector: LabelSelector, context: PolicyInCluster): PeerMistake | undefined {
+  const { cluster, lookup, policy } = context
   const policyNamespace = namespaceOfPolicy(policy)
   if (selector.incomplete || selectsAll(selector)) return undefined
   if (cluster.workloadsIn(policyNamespace).length === 0 || lookup.hasIncomplete(policyNamespace)) return undefined

@@ -42,25 +42,25 @@ export interface PortMistake {
 }
 
 /** Only for single numbers. Programs listen on ports that they do not declare, so a Service has to show what was meant. */
-export function diagnosePorts(rule: NetworkPolicyRule, target: PolicyInCluster): PortMistake[] {
-  if (rule.incomplete || target.policy.podSelector.incomplete) return []
+export function diagnosePorts(rule: NetworkPolicyRule, context: PolicyInCluster): PortMistake[] {
+  if (rule.incomplete || context.policy.podSelector.incomplete) return []
   if (rule.direction === 'Egress' && rule.ports.length > 1 && rule.peers.some(isEveryPod)) return []
   const singlePorts = rule.ports.filter(isSingleNumber)
-  const pods = singlePorts.length === 0 ? [] : destinationsOfRule(rule, target)
+  const pods = singlePorts.length === 0 ? [] : destinationsOfRule(rule, context)
   if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
-  const destinations = { rule, pods, exposedPorts: listExposedPorts(pods, target) }
+  const destinations = { rule, pods, exposedPorts: listExposedPorts(pods, context) }
   return singlePorts
     .filter(port => !isServed(port, destinations))
-    .flatMap(port => findServicePort(port, destinations, target) ?? findWrongNumber(port, destinations, target) ?? [])
+    .flatMap(port => findServicePort(port, destinations, context) ?? findWrongNumber(port, destinations, context) ?? [])
 }
 
 /** The single numbers of a rule that none of its destinations serves. Empty unless the files have all destinations. */
-export function listUnservedPorts(rule: NetworkPolicyRule, target: PolicyInCluster): PolicyPort[] {
-  if (rule.incomplete || target.policy.podSelector.incomplete) return []
-  const pods = destinationsOfRule(rule, target)
+export function listUnservedPorts(rule: NetworkPolicyRule, context: PolicyInCluster): PolicyPort[] {
+  if (rule.incomplete || context.policy.podSelector.incomplete) return []
+  const pods = destinationsOfRule(rule, context)
   if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
-  const destinations = { rule, pods, exposedPorts: listExposedPorts(pods, target) }
-  if (!namesKnownPods(destinations, target)) return []
+  const destinations = { rule, pods, exposedPorts: listExposedPorts(pods, context) }
+  if (!namesKnownPods(destinations, context)) return []
   return rule.ports.filter(port => isSingleNumber(port) && !isServed(port, destinations))
 }
 
@@ -78,9 +78,9 @@ const isEveryPod = ({ namespaceSelector, podSelector }: Peer): boolean =>
   [namespaceSelector, podSelector].every(selector => !selector || selectsAll(selector))
 
 /** The ports of all Services that select one of the pods. Many policies are for the same pods. */
-function listExposedPorts(pods: readonly Workload[], target: PolicyInCluster): readonly ExposedPort[] {
-  const cache = target.cluster.memo(createExposedPortCache)
-  const exposedPorts = cache.get(pods) ?? pods.flatMap(pod => listExposedPortsOfPod(pod, target))
+function listExposedPorts(pods: readonly Workload[], context: PolicyInCluster): readonly ExposedPort[] {
+  const cache = context.cluster.memo(createExposedPortCache)
+  const exposedPorts = cache.get(pods) ?? pods.flatMap(pod => listExposedPortsOfPod(pod, context))
   cache.set(pods, exposedPorts)
   return exposedPorts
 }
@@ -112,7 +112,7 @@ function isServed(port: PolicyPort, { pods, exposedPorts }: Destinations): boole
 function findServicePort(
   port: PolicyPort,
   { rule, exposedPorts }: Destinations,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): PortMistake | undefined {
   const protocol = protocolOfPort(port)
   const meant = exposedPorts.find(
@@ -120,81 +120,81 @@ function findServicePort(
   )
   if (!meant) return undefined
   const type = opensPort(rule, protocol, meant.number) ? 'spare' : 'service'
-  return { type, port, meant, isCertain: !selectsWholeNamespace(rule, target) }
+  return { type, port, meant, isCertain: !selectsWholeNamespace(rule, context) }
 }
 
 function findWrongNumber(
   port: PolicyPort,
   destinations: Destinations,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): PortMistake | undefined {
   const { rule, pods, exposedPorts } = destinations
   const candidates = exposedPorts.filter(({ servicePort }) => servicePort.protocol === protocolOfPort(port))
   const isOneEditAway = ({ number }: ExposedPort) => editDistance(`${port.port}`, `${number}`, 1) !== undefined
-  if (candidates.length === 0 || !namesKnownPods(destinations, target)) return undefined
+  if (candidates.length === 0 || !namesKnownPods(destinations, context)) return undefined
   const slip = candidates.find(
     exposed =>
-      isOneEditAway(exposed) && !isOpenedByOtherPolicy(exposed, rule, target) && isClosedToPeers(exposed, rule, target),
+      isOneEditAway(exposed) && !isOpenedByOtherPolicy(exposed, rule, context) && isClosedToPeers(exposed, rule, context),
   )
-  const meant = slip ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, target))
-  if (!meant || pods.some(pod => mentionsNumber(pod, `${port.port}`, target))) return undefined
+  const meant = slip ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, context))
+  if (!meant || pods.some(pod => mentionsNumber(pod, `${port.port}`, context))) return undefined
   return { type: slip ? 'slip' : 'closed', port, meant, isCertain: true }
 }
 
 /** Whether the rule selects its destinations by label, and the files have all of them and their policies. */
-function namesKnownPods({ rule, pods }: Destinations, target: PolicyInCluster): boolean {
-  if (selectsWholeNamespace(rule, target)) return false
-  const isKnown = (peer: Peer) => podsMatchingPeer(peer, target).length > 0
+function namesKnownPods({ rule, pods }: Destinations, context: PolicyInCluster): boolean {
+  if (selectsWholeNamespace(rule, context)) return false
+  const isKnown = (peer: Peer) => podsMatchingPeer(peer, context).length > 0
   if (rule.direction === 'Egress' && !rule.peers.every(isKnown)) return false
-  return pods.every(pod => !target.lookup.hasIncomplete(pod.namespace) && !isDecidedElsewhere(pod, 'Ingress', target))
+  return pods.every(pod => !context.lookup.hasIncomplete(pod.namespace) && !isDecidedElsewhere(pod, 'Ingress', context))
 }
 
 /** Whether another policy lists the port for its own clients. The number in this ingress rule is then for something else. */
 function isOpenedByOtherPolicy(
   exposed: ExposedPort,
   { direction }: NetworkPolicyRule,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): boolean {
   if (direction === 'Egress') return false
-  const pod = runningPodOfWorkload(exposed.pod, target)
-  const otherPolicies = target.evaluator
+  const pod = runningPodOfWorkload(exposed.pod, context)
+  const otherPolicies = context.evaluator
     .policies('ingress', pod)
-    .filter(({ indexed }) => !isSameObject(indexed.object, target.object))
+    .filter(({ indexed }) => !isSameObject(indexed.object, context.object))
   return listAcceptingRules(otherPolicies, 'Ingress').some(
     rule => rule.ports.length > 0 && opensPort(rule, exposed.servicePort.protocol, exposed.number, pod),
   )
 }
 
 /** Whether the policies at the rule's end deny the port for a connection that the rule is for. */
-function isClosedToPeers(exposed: ExposedPort, rule: NetworkPolicyRule, target: PolicyInCluster): boolean {
+function isClosedToPeers(exposed: ExposedPort, rule: NetworkPolicyRule, context: PolicyInCluster): boolean {
   const port = { protocol: exposed.servicePort.protocol, port: exposed.number }
-  const destination = runningPodOfWorkload(exposed.pod, target)
+  const destination = runningPodOfWorkload(exposed.pod, context)
   const isDenied = (pod: PodEndpoint, peer: Endpoint) =>
-    verdictAtPort(decidePodTraffic(pod, rule.direction, peer, target), port) === 'denied'
+    verdictAtPort(decidePodTraffic(pod, rule.direction, peer, context), port) === 'denied'
   if (opensPort(rule, port.protocol, port.port, destination)) return false
-  if (rule.direction === 'Egress') return selectedPods(target).some(source => isDenied(source, destination))
-  return listSampleSources(rule, exposed.pod.namespace, target).some(source => isDenied(destination, source))
+  if (rule.direction === 'Egress') return selectedPods(context).some(source => isDenied(source, destination))
+  return listSampleSources(rule, exposed.pod.namespace, context).some(source => isDenied(destination, source))
 }
 
 /** A pod for each peer of an ingress rule. For addresses, and for a rule without peers, it is one that no rule names. */
-function listSampleSources({ peers }: NetworkPolicyRule, namespace: string, target: PolicyInCluster): Endpoint[] {
+function listSampleSources({ peers }: NetworkPolicyRule, namespace: string, context: PolicyInCluster): Endpoint[] {
   if (peers.length === 0) return [STRANGERS.cluster]
   return peers.map(peer => {
     if (peer.ipBlock) return sampleAddressEndpoint(boundsOfIpBlock(peer.ipBlock)[0])
-    const [workload] = podsMatchingPeer(peer, target)
-    if (workload) return runningPodOfWorkload(workload, target)
-    return { ...createOpenSamplePod(peer, target.cluster, namespace), unknown: false, isNamespaceUnknown: false }
+    const [workload] = podsMatchingPeer(peer, context)
+    if (workload) return runningPodOfWorkload(workload, context)
+    return { ...createOpenSamplePod(peer, context.cluster, namespace), unknown: false, isNamespaceUnknown: false }
   })
 }
 
 /** Whether no ingress rule allows any port that the Services of a pod send to. */
-function admitsNobody(workload: Workload, target: PolicyInCluster): boolean {
-  const pod = runningPodOfWorkload(workload, target)
-  const policies = target.evaluator.policies('ingress', pod)
+function admitsNobody(workload: Workload, context: PolicyInCluster): boolean {
+  const pod = runningPodOfWorkload(workload, context)
+  const policies = context.evaluator.policies('ingress', pod)
   const rules = listAcceptingRules(policies, 'Ingress')
   const isOpen = ({ servicePort, number }: ExposedPort) =>
     rules.some(rule => rule.incomplete || opensPort(rule, servicePort.protocol, number, pod))
-  return policies.some(({ isolates }) => isolates) && !listExposedPortsOfPod(workload, target).some(isOpen)
+  return policies.some(({ isolates }) => isolates) && !listExposedPortsOfPod(workload, context).some(isOpen)
 }
 
 /** Whether a workload, its ConfigMaps or the values of its chart have the number, so that the program may listen on it. */

@@ -23,13 +23,13 @@ export type SubjectMistake =
   | { type: 'namesake'; workload: Workload }
 
 /** The cause that explains most comes first: an added label also hides every other difference. */
-export function diagnoseSubject(target: PolicyInCluster): SubjectMistake | undefined {
-  const { policy } = target
+export function diagnoseSubject(context: PolicyInCluster): SubjectMistake | undefined {
+  const { policy } = context
   if (policy.metadata.incomplete) return undefined
-  const inSelector = () => diagnosePodSelector(policy.podSelector, [namespaceOfPolicy(policy)], target)
-  const mistake = findAddedLabel(target) ?? inSelector()
+  const inSelector = () => diagnosePodSelector(policy.podSelector, [namespaceOfPolicy(policy)], context)
+  const mistake = findAddedLabel(context) ?? inSelector()
   if (mistake && (mistake.type !== 'pod-typo' || mistake.isCertain)) return mistake
-  const workload = findMissedNamesake(target)
+  const workload = findMissedNamesake(context)
   return workload ? { type: 'namesake', workload } : mistake
 }
 
@@ -54,14 +54,14 @@ const collectPodLabels = ({ workloads }: ManifestCluster): ReadonlySet<string> =
   new Set(workloads.flatMap(({ labels }) => Array.from(labels, formatLabelEntry)))
 
 /** The workload that a policy without pods was written for: it has the policy's name, or the name that the selector asks for. */
-export function findMissedNamesake(target: PolicyInCluster): Workload | undefined {
-  const { policy, object, cluster, areTogether = areInOneFile } = target
+export function findMissedNamesake(context: PolicyInCluster): Workload | undefined {
+  const { policy, object, cluster, areTogether = areInOneFile } = context
   const { podSelector, metadata } = policy
   const namespace = namespaceOfPolicy(policy)
   if (hasUnknownChanges(object) || !hasValidLabels(podSelector)) return undefined
-  if (!matchesNoWorkload(podSelector, [namespace], target)) return undefined
+  if (!matchesNoWorkload(podSelector, [namespace], context)) return undefined
   const workloads = cluster.workloadsIn(namespace).filter(workload => !isFragment(workload))
-  const isOpen = (workload: Workload) => !hasUnknownChanges(workload.object) && !hasPolicyOfItsOwn(workload, target)
+  const isOpen = (workload: Workload) => !hasUnknownChanges(workload.object) && !hasPolicyOfItsOwn(workload, context)
   const withSameName = workloads.filter(workload => workload.name === metadata.name)
   // A gap may have the pods, unless the policy comes with a workload of its name.
   if (mayBeInGap(cluster, WORKLOAD_KINDS, namespace))
@@ -84,7 +84,7 @@ function asksForName({ matchLabels }: LabelSelector, { name, labels }: Workload)
 }
 
 /** A default deny does not count. */
-const hasPolicyOfItsOwn = (workload: Workload, target: PolicyInCluster): boolean =>
-  selectPolicies(runningPodOfWorkload(workload, target), target.index).some(
+const hasPolicyOfItsOwn = (workload: Workload, context: PolicyInCluster): boolean =>
+  selectPolicies(runningPodOfWorkload(workload, context), context.index).some(
     ({ indexed: { policy } }) => policy.podSelector.incomplete || asksForLabel(policy.podSelector),
   )

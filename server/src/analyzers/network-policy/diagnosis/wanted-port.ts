@@ -37,14 +37,14 @@ export interface PortReplacement {
 export function findWrongPortName(
   rule: NetworkPolicyRule,
   wanted: WantedPort,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): PortReplacement | undefined {
   const declared = findDeclaredPort(wanted)
   if (!declared) return undefined
-  const unknownNames = listNamedPortsOfRule(rule, target).filter(
+  const unknownNames = listNamedPortsOfRule(rule, context).filter(
     ({ port, name, ports }) => protocolOfPort(port) === wanted.protocol && !ports.some(known => known.name === name),
   )
-  const isOnlyCandidate = rule.ports.length === 1 && !isListedInPolicy(rule, wanted, target)
+  const isOnlyCandidate = rule.ports.length === 1 && !isListedInPolicy(rule, wanted, context)
   const misnamed = unknownNames.find(
     ({ name }) => isOnlyCandidate || findNearestWord(name, [declared.name]) !== undefined,
   )
@@ -56,22 +56,22 @@ export function findWrongPortName(
 export function findMistypedPortNumber(
   rule: NetworkPolicyRule,
   wanted: WantedPort,
-  target: PolicyInCluster,
+  context: PolicyInCluster,
 ): PortReplacement | undefined {
   const isSimilar = (port: PolicyPort) =>
     protocolOfPort(port) === wanted.protocol && editDistance(`${port.port}`, `${wanted.port}`, 1) !== undefined
-  if (!rule.ports.some(isSimilar) || !isServedByPod(wanted, target)) return undefined
-  const pods = destinationsOfRule(rule, target)
-  const port = listUnservedPorts(rule, target).find(
-    unserved => isSimilar(unserved) && !pods.some(pod => isConfiguredWith(pod, `${unserved.port}`, target)),
+  if (!rule.ports.some(isSimilar) || !isServedByPod(wanted, context)) return undefined
+  const pods = destinationsOfRule(rule, context)
+  const port = listUnservedPorts(rule, context).find(
+    unserved => isSimilar(unserved) && !pods.some(pod => isConfiguredWith(pod, `${unserved.port}`, context)),
   )
   return port && { port, meant: wanted.port, evidence: 'connection' }
 }
 
 /** Whether a container declares the port, or a Service sends to it. */
-export function isServedByPod(wanted: WantedPort, target: PolicyInCluster): boolean {
+export function isServedByPod(wanted: WantedPort, context: PolicyInCluster): boolean {
   const { workload } = wanted.pod
-  const exposedPorts = workload ? listExposedPortsOfPod(workload, target) : []
+  const exposedPorts = workload ? listExposedPortsOfPod(workload, context) : []
   return (
     findDeclaredPort(wanted) !== undefined ||
     exposedPorts.some(({ number, servicePort }) => number === wanted.port && servicePort.protocol === wanted.protocol)

@@ -25,16 +25,16 @@ const SOMETHING: Readonly<Record<Direction, string>> = {
 const ANYBODY: Readonly<Record<Direction, string>> = { Ingress: 'any source', Egress: 'any destination' }
 
 /** Markdown: what the policy does to connections of its pods in one direction. */
-export function directionInWords(target: PolicyContext, direction: Direction): string {
-  const { policy } = target
-  if (isPolicyTypeUnknown(target, direction))
+export function directionInWords(context: PolicyContext, direction: Direction): string {
+  const { policy } = context
+  if (isPolicyTypeUnknown(context, direction))
     return titled(direction, 'depends on the template, which fills in policyTypes.')
-  if (!isolatesDirection(policy, direction)) return titled(direction, unlimited(target, direction))
+  if (!isolatesDirection(policy, direction)) return titled(direction, unlimited(context, direction))
   const rules = rulesForDirection(policy, direction)
   if (rules.length === 0) return titled(direction, NOTHING[direction])
   const open = rules.find(allowsAllTraffic)
   if (open) return titled(direction, `${EVERYTHING[direction]} (rule ${open.index + 1}).`)
-  const lines = numberFirstItems(rules, rule => `${rule.index + 1}. ${escapeMarkdown(ruleLine(rule, target))}`, 'rule')
+  const lines = numberFirstItems(rules, rule => `${rule.index + 1}. ${escapeMarkdown(ruleLine(rule, context))}`, 'rule')
   return joinParagraphs(titled(direction, SOMETHING[direction]), lines)
 }
 
@@ -55,9 +55,9 @@ export function isPolicyTypeUnknown({ object, policy }: PolicyContext, direction
   return policy.incomplete && (createReader(object.root, policy.path).struct('spec')?.given('policyTypes') ?? false)
 }
 
-function unlimited(target: PolicyContext, direction: Direction): string {
-  const { policyTypes } = target.policy
-  if (!hasDirectionSection(target, direction)) return 'not restricted by this policy.'
+function unlimited(context: PolicyContext, direction: Direction): string {
+  const { policyTypes } = context.policy
+  if (!hasDirectionSection(context, direction)) return 'not restricted by this policy.'
   return `not restricted by this policy: ${withoutEffect(direction, policyTypes)}`
 }
 
@@ -68,9 +68,9 @@ const withoutEffect = (direction: Direction, policyTypes: readonly string[]): st
     : `policyTypes does not list ${direction}, so ${SECTIONS[direction]} has no effect.`
 
 /** The default of policyTypes, if the policy does not set it. */
-export function describeImpliedTypes(target: PolicyContext): string | undefined {
-  const { policy } = target
-  if (policy.policyTypes.length > 0 || isPolicyTypeUnknown(target, 'Ingress')) return undefined
+export function describeImpliedTypes(context: PolicyContext): string | undefined {
+  const { policy } = context
+  if (policy.policyTypes.length > 0 || isPolicyTypeUnknown(context, 'Ingress')) return undefined
   const reason = policy.egress.length > 0 ? ', because there are egress rules' : ''
   return `policyTypes is not set and defaults to ${effectivePolicyTypes(policy).join(' and ')}${reason}.`
 }

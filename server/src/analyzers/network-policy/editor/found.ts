@@ -13,28 +13,28 @@ import { namespacesOfPeer, podsMatchingPeer } from '../selected-pods.ts'
 type MatchesInWords = string | undefined
 
 /** Workloads in the policy's namespace. */
-export function describePodMatches(selector: LabelSelector, target: PolicyContext): MatchesInWords {
-  const namespace = namespaceOfPolicy(target.policy)
+export function describePodMatches(selector: LabelSelector, context: PolicyContext): MatchesInWords {
+  const namespace = namespaceOfPolicy(context.policy)
   if (selector.incomplete || hasPlaceholder(namespace)) return undefined
-  const workloads = target.lookup.workloads(namespace, selector)
-  return workloadsInWords(workloads, [namespace], target, shortWorkloadTitle)
+  const workloads = context.lookup.workloads(namespace, selector)
+  return workloadsInWords(workloads, [namespace], context, shortWorkloadTitle)
 }
 
 /** Workloads that at least one of the peers selects. */
-export function describePeerMatches(allPeers: readonly Peer[], target: PolicyContext): MatchesInWords {
+export function describePeerMatches(allPeers: readonly Peer[], context: PolicyContext): MatchesInWords {
   const peers = allPeers.filter(
     ({ podSelector, namespaceSelector, ipBlock }) => !ipBlock && (podSelector || namespaceSelector),
   )
   if (
     peers.length === 0 ||
     peers.some(({ incomplete }) => incomplete) ||
-    hasPlaceholder(namespaceOfPolicy(target.policy))
+    hasPlaceholder(namespaceOfPolicy(context.policy))
   )
     return undefined
-  const workloads = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))]
-  const namespaces = peers.flatMap(peer => namespacesOfPeer(peer, target))
+  const workloads = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, context)))]
+  const namespaces = peers.flatMap(peer => namespacesOfPeer(peer, context))
   const isHere = peers.every(({ namespaceSelector }) => !namespaceSelector)
-  return workloadsInWords(workloads, namespaces, target, isHere ? shortWorkloadTitle : workloadTitle)
+  return workloadsInWords(workloads, namespaces, context, isHere ? shortWorkloadTitle : workloadTitle)
 }
 
 function workloadsInWords(

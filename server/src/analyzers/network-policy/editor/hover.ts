@@ -28,53 +28,53 @@ export function networkPolicyHover(
   context: CheckContext,
 ): HoverText {
   const relativePath = path.slice(object.path.length)
-  const target = () => createPolicyContext(object, readNetworkPolicyObject(object, context), context)
-  if (WHOLE.has(relativePath.join('.'))) return wholePolicyHover(target())
-  return relativePath[0] === 'spec' ? specHover(relativePath.slice(1), target()) : undefined
+  const policyContext = () => createPolicyContext(object, readNetworkPolicyObject(object, context), context)
+  if (WHOLE.has(relativePath.join('.'))) return wholePolicyHover(policyContext())
+  return relativePath[0] === 'spec' ? specHover(relativePath.slice(1), policyContext()) : undefined
 }
 
 const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'metadata.name', 'spec'])
 
-function specHover([field, ...rest]: Path, target: PolicyContext): HoverText {
-  if (field === 'podSelector') return podSelectorHover(rest, target)
-  if (field === 'policyTypes') return typesHover(rest, target)
+function specHover([field, ...rest]: Path, context: PolicyContext): HoverText {
+  if (field === 'podSelector') return podSelectorHover(rest, context)
+  if (field === 'policyTypes') return typesHover(rest, context)
   const direction = DIRECTIONS.find(candidate => SECTIONS[candidate] === field)
-  return direction && sectionHover(direction, rest, target)
+  return direction && sectionHover(direction, rest, context)
 }
 
-function typesHover([index]: Path, target: PolicyContext): HoverText {
-  if (index === undefined) return joinParagraphs(describeImpliedTypes(target), directionHover(target, DIRECTIONS))
-  const direction = DIRECTIONS.find(candidate => candidate === target.policy.policyTypes[Number(index)])
-  return direction && directionHover(target, [direction])
+function typesHover([index]: Path, context: PolicyContext): HoverText {
+  if (index === undefined) return joinParagraphs(describeImpliedTypes(context), directionHover(context, DIRECTIONS))
+  const direction = DIRECTIONS.find(candidate => candidate === context.policy.policyTypes[Number(index)])
+  return direction && directionHover(context, [direction])
 }
 
-function sectionHover(direction: Direction, [index, list, at, ...rest]: Path, target: PolicyContext): HoverText {
-  if (index === undefined) return directionHover(target, [direction])
-  const rule = rulesForDirection(target.policy, direction)[Number(index)]
+function sectionHover(direction: Direction, [index, list, at, ...rest]: Path, context: PolicyContext): HoverText {
+  if (index === undefined) return directionHover(context, [direction])
+  const rule = rulesForDirection(context.policy, direction)[Number(index)]
   if (!rule) return undefined
-  if (list === undefined) return ruleHover(rule, target)
-  if (list === 'ports') return at === undefined ? portsHover(rule) : portAt(Number(at), rest, rule, target)
+  if (list === undefined) return ruleHover(rule, context)
+  if (list === 'ports') return at === undefined ? portsHover(rule) : portAt(Number(at), rest, rule, context)
   if (list !== (direction === 'Ingress' ? 'from' : 'to')) return undefined
-  if (at === undefined) return peersHover(rule, target)
+  if (at === undefined) return peersHover(rule, context)
   const peer = rule.peers[Number(at)]
-  return peer && peerPartHover(rest, peer, rule, target)
+  return peer && peerPartHover(rest, peer, rule, context)
 }
 
 const PORT_FIELDS: ReadonlySet<unknown> = new Set([undefined, 'port', 'protocol', 'endPort'])
 
-function portAt(index: number, [field]: Path, rule: NetworkPolicyRule, target: PolicyContext): HoverText {
+function portAt(index: number, [field]: Path, rule: NetworkPolicyRule, context: PolicyContext): HoverText {
   const port = rule.ports[index]
-  return port && PORT_FIELDS.has(field) ? portHover(port, rule, target) : undefined
+  return port && PORT_FIELDS.has(field) ? portHover(port, rule, context) : undefined
 }
 
-function peerPartHover([part, ...rest]: Path, peer: Peer, rule: NetworkPolicyRule, target: PolicyContext): HoverText {
+function peerPartHover([part, ...rest]: Path, peer: Peer, rule: NetworkPolicyRule, context: PolicyContext): HoverText {
   switch (part) {
     case undefined:
-      return peerHover(peer, rule, target)
+      return peerHover(peer, rule, context)
     case 'podSelector':
-      return peerPodsHover(rest, peer, rule, target)
+      return peerPodsHover(rest, peer, rule, context)
     case 'namespaceSelector':
-      return peerNamespacesHover(rest, peer, rule, target)
+      return peerNamespacesHover(rest, peer, rule, context)
     case 'ipBlock':
       return blockPartHover(rest, peer)
   }
@@ -88,14 +88,14 @@ function blockPartHover([field, index]: Path, { ipBlock }: Peer): HoverText {
 }
 
 /** What a rule allows. */
-function ruleHover(rule: NetworkPolicyRule, target: PolicyContext): string {
+function ruleHover(rule: NetworkPolicyRule, context: PolicyContext): string {
   const { direction, index, peers } = rule
-  const count = rulesForDirection(target.policy, direction).length
+  const count = rulesForDirection(context.policy, direction).length
   return joinParagraphs(
     `**${direction} rule ${index + 1} of ${count}**`,
-    escapeMarkdown(allowedInWords(rule, target)),
-    escapeOf(describePeerMatches(peers, target)),
-    effectOf(direction, target),
+    escapeMarkdown(allowedInWords(rule, context)),
+    escapeOf(describePeerMatches(peers, context)),
+    effectOf(direction, context),
     describeIncompleteness(rule),
   )
 }
@@ -118,8 +118,8 @@ const ANYWHERE: Readonly<Record<Direction, string>> = {
   Egress: 'everything, inside and outside the cluster',
 }
 
-function effectOf(direction: Direction, target: PolicyContext): string | undefined {
-  if (isolatesDirection(target.policy, direction) || isPolicyTypeUnknown(target, direction)) return undefined
+function effectOf(direction: Direction, context: PolicyContext): string | undefined {
+  if (isolatesDirection(context.policy, direction) || isPolicyTypeUnknown(context, direction)) return undefined
   return `No effect: policyTypes does not list ${direction}.`
 }
 

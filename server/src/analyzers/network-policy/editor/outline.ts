@@ -11,14 +11,14 @@ import { podSelectorInWords } from './selector-words.ts'
 
 /** Which pods, and each direction with its rules: "Ingress" (2 rules), "1 · pods with app=web in namespace shop" (TCP 80). */
 export const outlineNetworkPolicy: Editing['outline'] = (object, context) => {
-  const target = createPolicyContext(object, readNetworkPolicyObject(object, context), {
+  const policyContext = createPolicyContext(object, readNetworkPolicyObject(object, context), {
     ...context,
     deployed: undefined,
   })
-  const { policy } = target
+  const { policy } = policyContext
   return [
     ...(policy.podSelectorGiven ? [subjects(policy)] : []),
-    ...DIRECTIONS.flatMap(direction => sectionOf(direction, target)),
+    ...DIRECTIONS.flatMap(direction => sectionOf(direction, policyContext)),
   ]
 }
 
@@ -29,15 +29,15 @@ const subjects = ({ podSelector }: NetworkPolicy): Outline => ({
   children: [],
 })
 
-function sectionOf(direction: Direction, target: PolicyContext): Outline[] {
-  const { policy } = target
-  const isGiven = hasDirectionSection(target, direction)
+function sectionOf(direction: Direction, context: PolicyContext): Outline[] {
+  const { policy } = context
+  const isGiven = hasDirectionSection(context, direction)
   if (!isGiven && !isolatesDirection(policy, direction)) return []
-  const path = isGiven ? sectionPath(policy, direction) : typeAt(direction, target)
+  const path = isGiven ? sectionPath(policy, direction) : typeAt(direction, context)
   return [
     {
       name: direction,
-      detail: effectOf(direction, target),
+      detail: effectOf(direction, context),
       at: atEntry(path),
       selection: isGiven ? atKey(path) : atValue(path),
       children: rulesForDirection(policy, direction).map(rule => ruleIn(rule, policy)),

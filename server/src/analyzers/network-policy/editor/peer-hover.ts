@@ -9,13 +9,13 @@ import { describeIncompleteness } from './partly-read.ts'
 import { peerInWords } from './peer-words.ts'
 
 /** `from` or `to`: all peers; undefined if a template fills them in. */
-export function peersHover(rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
+export function peersHover(rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
   const { direction, peers, incomplete } = rule
   const title = `**${direction === 'Ingress' ? 'from' : 'to'}**`
   const [first] = peers
   if (!first) return incomplete ? undefined : `${title} · ${EMPTY[direction]}`
-  const toMarkdown = (peer: Peer) => escapeMarkdown(peerInWords(peer, target.policy))
-  const matchesText = escapeIfGiven(describePeerMatches(peers, target))
+  const toMarkdown = (peer: Peer) => escapeMarkdown(peerInWords(peer, context.policy))
+  const matchesText = escapeIfGiven(describePeerMatches(peers, context))
   if (peers.length === 1)
     return joinParagraphs(`${title} · ${toMarkdown(first)}`, matchesText, describeIncompleteness(rule))
   const lines = numberFirstItems(peers, (peer, i) => `${i + 1}. ${toMarkdown(peer)}`)
@@ -33,21 +33,21 @@ const EMPTY: Readonly<Record<Direction, string>> = {
 }
 
 /** One peer, at its dash. */
-export function peerHover(peer: Peer, rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
+export function peerHover(peer: Peer, rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
   const { podSelector, namespaceSelector, ipBlock, incomplete } = peer
   if (ipBlock) return joinParagraphs(peerAlternativesInWords(peer, rule), ipBlockHover(ipBlock))
   if (!podSelector && !namespaceSelector && incomplete) return undefined
-  const words = escapeMarkdown(peerSentence(peer, target))
-  return joinParagraphs(peerAlternativesInWords(peer, rule), words, escapeIfGiven(describePeerMatches([peer], target)))
+  const words = escapeMarkdown(peerSentence(peer, context))
+  return joinParagraphs(peerAlternativesInWords(peer, rule), words, escapeIfGiven(describePeerMatches([peer], context)))
 }
 
 const escapeIfGiven = (text: string | undefined): string | undefined => text && escapeMarkdown(text)
 
 /** "Pods with app=web in namespaces with team=ops. Both selectors must match (AND)." */
-function peerSentence(peer: Peer, target: PolicyContext): string {
+function peerSentence(peer: Peer, context: PolicyContext): string {
   const { podSelector, namespaceSelector } = peer
   if (!podSelector && !namespaceSelector) return 'Empty peer. kube-apiserver rejects it.'
-  const words = capitalize(peerInWords(peer, target.policy))
+  const words = capitalize(peerInWords(peer, context.policy))
   if (!namespaceSelector) return `${words}, not in other namespaces.`
   const isBoth = podSelector && !selectsAll(podSelector) && !selectsAll(namespaceSelector)
   return isBoth ? `${words}. Both selectors must match (AND).` : `${words}.`

@@ -13,52 +13,52 @@ import { policyNamespaceInWords } from './peer-words.ts'
 import { podSelectorInWords } from './selector-words.ts'
 
 /** The effect of the whole policy. */
-export function wholePolicyHover(target: PolicyContext): string {
-  const { policy } = target
+export function wholePolicyHover(context: PolicyContext): string {
+  const { policy } = context
   const { name } = policy.metadata
   return joinParagraphs(
     `**NetworkPolicy${name === '' ? '' : ` ${escapeMarkdown(quoteIfNeeded(name))}`}**`,
-    escapeMarkdown(selectedPodsInWords(target)),
-    describeImpliedTypes(target),
-    directionHover(target, DIRECTIONS),
+    escapeMarkdown(selectedPodsInWords(context)),
+    describeImpliedTypes(context),
+    directionHover(context, DIRECTIONS),
   )
 }
 
 /** "Selects pods with app=web in namespace shop. In these files: Deployment web." */
-export function selectedPodsInWords(target: PolicyContext): string {
-  const { podSelector } = target.policy
-  const words = `Selects ${podSelectorInWords(podSelector)} in ${policyNamespaceInWords(target.policy)}.`
-  return [words, describePodMatches(podSelector, target)].filter(Boolean).join(' ')
+export function selectedPodsInWords(context: PolicyContext): string {
+  const { podSelector } = context.policy
+  const words = `Selects ${podSelectorInWords(podSelector)} in ${policyNamespaceInWords(context.policy)}.`
+  return [words, describePodMatches(podSelector, context)].filter(Boolean).join(' ')
 }
 
 /** What the policy does in these directions, and what other policies add. */
-export function directionHover(target: PolicyContext, directions: readonly Direction[]): string {
-  const { policy } = target
+export function directionHover(context: PolicyContext, directions: readonly Direction[]): string {
+  const { policy } = context
   const isLimited = (direction: Direction) =>
     isolatesDirection(policy, direction) && !rulesForDirection(policy, direction).some(allowsAllTraffic)
   return joinParagraphs(
-    ...directions.map(direction => directionInWords(target, direction)),
-    directions.some(isLimited) ? othersInWords(target) : undefined,
+    ...directions.map(direction => directionInWords(context, direction)),
+    directions.some(isLimited) ? othersInWords(context) : undefined,
     describeIncompleteness(policy),
   )
 }
 
 /** Policies are additive, so others for the same pods can allow more. */
-function othersInWords(target: PolicyContext): string {
-  const titles = othersOf(target)
+function othersInWords(context: PolicyContext): string {
+  const titles = othersOf(context)
   if (titles.length === 0) return 'Traffic that another policy allows is also allowed.'
   return escapeMarkdown(
     `Other policies that select some or all of these pods: ${formatShortList(titles)}. Traffic that any of them allows is also allowed.`,
   )
 }
 
-function othersOf(target: PolicyContext): string[] {
-  const { policy, hasDeployed } = target
+function othersOf(context: PolicyContext): string[] {
+  const { policy, hasDeployed } = context
   if (!hasDeployed || policy.podSelector.incomplete) return []
   const { name } = policy.metadata
-  const titles = selectedPods(target).flatMap(pod =>
-    selectingPoliciesAsWritten(pod, target)
-      .filter(otherPolicy => isOtherPolicy(target, otherPolicy))
+  const titles = selectedPods(context).flatMap(pod =>
+    selectingPoliciesAsWritten(pod, context)
+      .filter(otherPolicy => isOtherPolicy(context, otherPolicy))
       // Another file can contain the same policy, for example another version of it.
       .filter(otherPolicy => name === '' || otherPolicy.policy.metadata.name !== name)
       .map(({ title }) => title),

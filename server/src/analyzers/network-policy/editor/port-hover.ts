@@ -24,11 +24,11 @@ export function portsHover(rule: NetworkPolicyRule): string | undefined {
 }
 
 /** One port of a rule; undefined if it is not valid. */
-export function portHover(port: PolicyPort, rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
+export function portHover(port: PolicyPort, rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
   if (!isPort(port)) return undefined
   const title = `**${escapeMarkdown(policyPortInWords(port))}** ${WHOSE[rule.direction]}`
   const protocol = port.protocol === undefined ? 'The protocol defaults to TCP.' : undefined
-  const matchesText = portFound(port, rule, target)
+  const matchesText = portFound(port, rule, context)
   return joinParagraphs(title, rangeInWords(port), protocol, matchesText && escapeMarkdown(matchesText))
 }
 
@@ -46,9 +46,9 @@ function rangeInWords({ port, endPort }: PolicyPort): string | undefined {
 }
 
 /** The numbers of a named port, or the names of a port number. */
-function portFound(port: PolicyPort, rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
+function portFound(port: PolicyPort, rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
   if (port.incomplete || rule.incomplete || port.port === undefined || port.endPort !== undefined) return undefined
-  const pods = destinationsOfRule(rule, target)
+  const pods = destinationsOfRule(rule, context)
   const title = rule.direction === 'Ingress' ? shortWorkloadTitle : workloadTitle
   return typeof port.port === 'string' ? numbersFound(port, pods, title) : namesFound(port, pods, title)
 }

@@ -19,23 +19,23 @@ export const listNetworkRefactorings: Editing['refactorings'] = (object, path, c
   const [first, second] = path.slice(object.path.length)
   const isHead = first !== 'spec' || second === undefined || second === 'podSelector' || second === 'policyTypes'
   const isAtTypes = isHead || isSection(path.slice(object.path.length))
-  const target = createPolicyContext(object, policy, context)
+  const policyContext = createPolicyContext(object, policy, context)
   return [
     ...peerRefactorings(policy, path),
-    ...(isAtTypes ? policyTypesRefactoring(target) : []),
-    ...(isHead || second === 'egress' ? dnsRefactoring(target) : []),
-    ...(isHead ? defaultDenyRefactoring(target, context) : []),
+    ...(isAtTypes ? policyTypesRefactoring(policyContext) : []),
+    ...(isHead || second === 'egress' ? dnsRefactoring(policyContext) : []),
+    ...(isHead ? defaultDenyRefactoring(policyContext, context) : []),
   ]
 }
 
 const isSection = (relativePath: Path): boolean =>
   relativePath.length === 2 && (relativePath[1] === 'ingress' || relativePath[1] === 'egress')
 
-function dnsRefactoring(target: PolicyContext): Refactoring[] {
-  const { policy } = target
-  return policy.incomplete || !isolatesDirection(policy, 'Egress') || canReachDns(target, 'UDP')
+function dnsRefactoring(context: PolicyContext): Refactoring[] {
+  const { policy } = context
+  return policy.incomplete || !isolatesDirection(policy, 'Egress') || canReachDns(context, 'UDP')
     ? []
-    : [allowDnsFix(policy, target.object)]
+    : [allowDnsFix(policy, context.object)]
 }
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -51,14 +51,14 @@ const BLOCKED: Readonly<Record<string, string>> = {
 }
 
 /** A default-deny policy for the namespace, for the directions that this policy isolates and no default-deny policy has yet. */
-function defaultDenyRefactoring(target: PolicyContext, context: CheckContext): Refactoring[] {
-  const { policy, object } = target
+function defaultDenyRefactoring(policyContext: PolicyContext, context: CheckContext): Refactoring[] {
+  const { policy, object } = policyContext
   if (policy.incomplete || object.kind === undefined) return []
   const policyTypes = DIRECTIONS.filter(
-    direction => isolatesDirection(policy, direction) && !isDenied(target, direction),
+    direction => isolatesDirection(policy, direction) && !isDenied(policyContext, direction),
   )
   const name = NAMES[policyTypes.join()]
-  if (name === undefined || isTaken(name, target, context)) return []
+  if (name === undefined || isTaken(name, policyContext, context)) return []
   const { namespace } = policy.metadata
   const traffic = BLOCKED[policyTypes.join()]
   return [
@@ -120,15 +120,15 @@ function splitting(
 }
 
 /** Adds the default policyTypes explicitly. */
-function policyTypesRefactoring(target: PolicyContext): Refactoring[] {
-  const { policy, object } = target
+function policyTypesRefactoring(context: PolicyContext): Refactoring[] {
+  const { policy, object } = context
   if (policy.incomplete || policy.policyTypes.length > 0) return []
   const spec = policySpecPath(policy)
   const value = effectivePolicyTypes(policy)
   const title = `Add policyTypes: [${value.join(', ')}]`
   const isGiven = createReader(object.root, policy.path).struct('spec')?.given('policyTypes')
   if (isGiven) return [{ title, changes: [{ op: 'set', path: [...spec, 'policyTypes'], value }] }]
-  const section = DIRECTIONS.find(direction => hasDirectionSection(target, direction))
+  const section = DIRECTIONS.find(direction => hasDirectionSection(context, direction))
   const before = section && SECTIONS[section]
   return [{ title, changes: [{ op: 'insert', path: spec, key: 'policyTypes', value, ...(before && { before }) }] }]
 }

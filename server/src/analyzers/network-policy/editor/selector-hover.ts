@@ -12,11 +12,11 @@ import { selectedPodsInWords } from './policy-hover.ts'
 import { describeLabelCondition, namespaceSelectorInWords, podSelectorInWords } from './selector-words.ts'
 
 /** spec.podSelector; `rest` is the path inside it. */
-export function podSelectorHover(rest: Path, target: PolicyContext): string {
-  const requirement = conditionAt(target.policy.podSelector, rest)
+export function podSelectorHover(rest: Path, context: PolicyContext): string {
+  const requirement = conditionAt(context.policy.podSelector, rest)
   return requirement
-    ? told(describeLabelCondition(requirement), describePodMatches(only(requirement), target))
-    : escapeMarkdown(selectedPodsInWords(target))
+    ? told(describeLabelCondition(requirement), describePodMatches(only(requirement), context))
+    : escapeMarkdown(selectedPodsInWords(context))
 }
 
 /** The podSelector of a peer. */
@@ -24,13 +24,13 @@ export function peerPodsHover(
   rest: Path,
   peer: Peer,
   rule: NetworkPolicyRule,
-  target: PolicyContext,
+  context: PolicyContext,
 ): string | undefined {
   const requirement = peer.podSelector && conditionAt(peer.podSelector, rest)
-  if (!requirement) return peerHover(peer, rule, target)
+  if (!requirement) return peerHover(peer, rule, context)
   return told(
     describeLabelCondition(requirement),
-    describePeerMatches([{ ...peer, podSelector: only(requirement) }], target),
+    describePeerMatches([{ ...peer, podSelector: only(requirement) }], context),
   )
 }
 
@@ -39,7 +39,7 @@ export function peerNamespacesHover(
   rest: Path,
   peer: Peer,
   rule: NetworkPolicyRule,
-  target: PolicyContext,
+  context: PolicyContext,
 ): string | undefined {
   const { namespaceSelector, podSelector } = peer
   if (!namespaceSelector) return undefined
@@ -48,7 +48,7 @@ export function peerNamespacesHover(
     const isName = requirement.key === NAMESPACE_NAME_LABEL
     const name = isName ? 'Every namespace has this label; its value is the name of the namespace.' : undefined
     return joinParagraphs(
-      told(describeLabelCondition(requirement), describeNamespaceMatches(only(requirement), target)),
+      told(describeLabelCondition(requirement), describeNamespaceMatches(only(requirement), context)),
       name,
     )
   }
@@ -59,9 +59,9 @@ export function peerNamespacesHover(
     peerAlternativesInWords(peer, rule),
     told(
       `${capitalize(namespaceSelectorInWords(namespaceSelector))}.`,
-      describeNamespaceMatches(namespaceSelector, target),
+      describeNamespaceMatches(namespaceSelector, context),
     ),
-    told(pods, describePeerMatches([peer], target)),
+    told(pods, describePeerMatches([peer], context)),
   )
 }
 

@@ -75,13 +75,13 @@ function matchPods(peer: Peer, end: Endpoint, { namespace, isTemplate = false, a
   return allHold([matchSelector(namespaceSelector, labeledNamespaceOfPod(end), isTemplate), hasLabels])
 }
 
-function matchTarget(target: PeerTarget, end: Endpoint, { lookups }: PeerContext): Truth {
-  if (target.type === 'entity') return matchEntity(target.name, end)
-  if (target.type === 'domain') return matchDomain(target.pattern, end, lookups)
+function matchTarget(peerTarget: PeerTarget, end: Endpoint, { lookups }: PeerContext): Truth {
+  if (peerTarget.type === 'entity') return matchEntity(peerTarget.name, end)
+  if (peerTarget.type === 'domain') return matchDomain(peerTarget.pattern, end, lookups)
   if (end.type === 'pod' ? !end.hostNetwork : end.hostName !== undefined) return false
-  const [endAddresses, { addresses }] = [addressesOfEndpoint(end), target]
+  const [endAddresses, { addresses }] = [addressesOfEndpoint(end), peerTarget]
   if (addresses && endAddresses.length > 0) return endAddresses.some(ip => addresses.some(isSameAddress(ip)))
-  if (isNodeEndpoint(end) && selectsAll(target.selector)) return true
+  if (isNodeEndpoint(end) && selectsAll(peerTarget.selector)) return true
   const on = addresses ? `the node of ${end.title}` : 'the Nodes, which are not in these files'
   return holdsOnlyIf(on, `${end.title} has the address of a selected node`)
 }

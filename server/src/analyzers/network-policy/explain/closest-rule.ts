@@ -79,15 +79,15 @@ function misspellsOtherEnd({ peer, cause }: PeerResult, { otherEnd }: SideResult
 function chooseRepair(placed: PlacedRule, side: SideResult): Pick<ClosestRule, 'nearPeer'> & { repair: Repair } {
   const { evaluation } = placed
   const { policy, object } = placed.policy.indexed
-  const target = { ...side.context, policy, object }
+  const context = { ...side.context, policy, object }
   const destination = destinationOfSide(side)
   const isPortMissing = evaluation.portMatches === false
   const nearPeer = isPortMissing ? undefined : findNearPeer(evaluation, side)
   const ends = { otherEnd: side.otherEnd, destination, port: side.port }
-  const [correction] = isPortMissing || nearPeer ? findRuleCorrections(evaluation.rule, ends, target) : []
+  const [correction] = isPortMissing || nearPeer ? findRuleCorrections(evaluation.rule, ends, context) : []
   if (correction)
     return { repair: 'correction', nearPeer: evaluation.peers.find(({ peer }) => peer === correction.part) }
-  const repair = isPortMissing ? classifyPortRepair(evaluation, side) : classifyPeerRepair(evaluation, side, target)
+  const repair = isPortMissing ? classifyPortRepair(evaluation, side) : classifyPeerRepair(evaluation, side, context)
   return { repair, nearPeer }
 }
 
@@ -112,9 +112,9 @@ const hasOnlyUndeclaredPorts = (rule: NetworkPolicyRule, destination: Endpoint):
 const namesItsPeers = ({ peers }: NetworkPolicyRule): boolean =>
   peers.length > 0 && peers.every(({ podSelector, target }) => target ?? (podSelector && !selectsAll(podSelector)))
 
-function classifyPeerRepair(evaluation: NetworkPolicyRuleResult, side: SideResult, target: PolicyInCluster): Repair {
+function classifyPeerRepair(evaluation: NetworkPolicyRuleResult, side: SideResult, context: PolicyInCluster): Repair {
   const { peers, ports } = evaluation
-  const isUnused = ({ peer }: PeerResult) => isPeerWithoutPods(peer, target)
+  const isUnused = ({ peer }: PeerResult) => isPeerWithoutPods(peer, context)
   if (peers.some(peer => misspellsOtherEnd(peer, side) && (peer.cause.type !== 'pod-labels' || isUnused(peer))))
     return 'slip'
   if (ports.length === 0) return peers.length > 1 ? 'further peer of any port' : 'near peer of any port'

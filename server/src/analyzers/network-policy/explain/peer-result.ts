@@ -37,11 +37,11 @@ export function explainPeerMatch(peer: Peer, end: Endpoint, context: PeerContext
   return { peer, matches, onPodIp: ipBlock !== undefined && end.type === 'pod' && context.api !== 'admin', ...cause }
 }
 
-function targetCause(peer: Peer, target: PeerTarget, end: Endpoint, context: PeerContext): Cause {
+function targetCause(peer: Peer, peerTarget: PeerTarget, end: Endpoint, context: PeerContext): Cause {
   const [asIs, withLookups] = [context, { ...context, lookups: undefined }].map(peerContext =>
     matchPeer(peer, end, peerContext),
   )
-  return { at: peer.path, cause: { type: 'target', target, isLookupMissing: asIs === false && withLookups !== false } }
+  return { at: peer.path, cause: { type: 'target', target: peerTarget, isLookupMissing: asIs === false && withLookups !== false } }
 }
 
 function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: PeerContext): Cause {

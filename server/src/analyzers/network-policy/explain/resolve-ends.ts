@@ -33,9 +33,9 @@ export function resolveEndpoints(
   if (protocol === TUNNEL.protocol && isTunneled(from.end, to.end))
     return { connection: { ...connection, ...TUNNEL }, from: from.end, to: to.end }
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
-  const target = to.service ? serviceTarget(to.service, to.end, { protocol, port }) : ''
-  if (typeof target === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: target } }
-  return { connection: { ...connection, port: target }, from: from.end, to: to.end }
+  const targetPort = to.service ? serviceTarget(to.service, to.end, { protocol, port }) : ''
+  if (typeof targetPort === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: targetPort } }
+  return { connection: { ...connection, port: targetPort }, from: from.end, to: to.end }
 }
 
 /** `isService` if the request names a Service, which no file may show. */
@@ -246,10 +246,10 @@ function serviceTarget(
 ): number | string {
   const entry = ports.find(servicePort => servicePort.port === port && servicePort.protocol === protocol)
   if (!entry) return incomplete ? '' : port
-  const target = entry.targetPort ?? port
-  if (typeof target === 'number') return target
+  const targetPort = entry.targetPort ?? port
+  if (typeof targetPort === 'number') return targetPort
   return (
-    pods.ports.find(containerPort => containerPort.name === target && containerPort.protocol === protocol)?.port ??
-    target
+    pods.ports.find(containerPort => containerPort.name === targetPort && containerPort.protocol === protocol)?.port ??
+    targetPort
   )
 }

@@ -9,10 +9,10 @@ import { prometheusNamespaces } from './admits-caller.ts'
 import type { BlockedRoute } from './blocked-routes.ts'
 
 /** Where a missing ingress rule is reported. */
-export const missingIngressPlace = (target: PolicyContext): Place =>
-  hasDirectionSection(target, 'Ingress')
-    ? atKey(sectionPath(target.policy, 'Ingress'))
-    : directionPlace(target.policy, 'Ingress')
+export const missingIngressPlace = (context: PolicyContext): Place =>
+  hasDirectionSection(context, 'Ingress')
+    ? atKey(sectionPath(context.policy, 'Ingress'))
+    : directionPlace(context.policy, 'Ingress')
 
 export const formatBlockedPorts = ({ ports }: BlockedRoute): string =>
   listAnd(ports.map(({ protocol, number }) => `${protocol} ${number}`))
@@ -20,17 +20,17 @@ export const formatBlockedPorts = ({ ports }: BlockedRoute): string =>
 /** Not preferred: the author of the policy decides what it allows. */
 export function allowCallerFixes(
   { route: { caller }, ports: blocked, pod }: BlockedRoute,
-  target: PolicyContext,
+  context: PolicyContext,
 ): FixPlan[] {
   const ports = blocked.map(({ protocol, number }) => ({ protocol, port: number }))
   const onPorts = `on port ${listAnd(ports.map(({ port }) => `${port}`))}`
-  const [namespace] = caller === 'prometheus' ? target.cluster.memo(prometheusNamespaces) : []
+  const [namespace] = caller === 'prometheus' ? context.cluster.memo(prometheusNamespaces) : []
   if (namespace === undefined || !isDns1123Label(namespace)) {
-    const isWide = target.lookup.workloads(pod.namespace, target.policy.podSelector).length > 1
+    const isWide = context.lookup.workloads(pod.namespace, context.policy.podSelector).length > 1
     const title = `Allow every source ${onPorts}${isWide ? ' (for all pods of this policy)' : ''}`
-    return [{ title, changes: appendNetworkRules(target, 'Ingress', [{ ports }]) }]
+    return [{ title, changes: appendNetworkRules(context, 'Ingress', [{ ports }]) }]
   }
   const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]
   const title = `Allow namespace ${namespace} ${onPorts}`
-  return [{ title, changes: appendNetworkRules(target, 'Ingress', [{ from, ports }]) }]
+  return [{ title, changes: appendNetworkRules(context, 'Ingress', [{ from, ports }]) }]
 }

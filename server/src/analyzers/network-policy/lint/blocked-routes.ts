@@ -56,14 +56,14 @@ function blockedIn(namespace: string, clusterContext: ClusterContext, areTogethe
   const isInNamespace = memoize((route: Route) => isCallerInNamespace(route, namespace, clusterContext.cluster))
   const open = new Set<Route>()
   const seen = new Set<string>()
-  const blocked = listRouteTargets(namespace, clusterContext).flatMap(target => {
-    const { route, pod, port } = target
+  const blocked = listRouteTargets(namespace, clusterContext).flatMap(routeTarget => {
+    const { route, pod, port } = routeTarget
     const policies = policiesOf(pod)
     const intendedPolicies = policies.filter(
       indexed => indexed.namespace === namespace && isWrittenForWorkload(indexed, pod, areTogether),
     )
     const by = intendedPolicies.find(({ policy }) => policy.ingress.length > 0) ?? intendedPolicies[0]
-    const context = { ...target, caller: route.caller, lookup: clusterContext.lookup }
+    const context = { ...routeTarget, caller: route.caller, lookup: clusterContext.lookup }
     const admits = (isInside: boolean) =>
       [...policies.map(({ policy }) => policy.ingress), otherRulesOf(pod)].some(rules =>
         rules.some(rule => admitsCaller(rule, { ...context, isInside })),
@@ -76,7 +76,7 @@ function blockedIn(namespace: string, clusterContext: ClusterContext, areTogethe
     const key = [by.number, isOpenInside, route.caller, port.protocol, port.number].join()
     if (seen.has(key)) return []
     seen.add(key)
-    return [{ ...target, by, isOpenInside }]
+    return [{ ...routeTarget, by, isOpenInside }]
   })
   const groups = groupBy(blocked, ({ by, route, backend, isOpenInside }) =>
     [by.number, isOpenInside, route.kind, route.name, backend.service].join(),

@@ -5,7 +5,7 @@ import type { PolicyContext } from '../policy-context.ts'
 import { selectedPods } from '../selected-pods.ts'
 
 /** Whether every pod that the policy selects can reach the cluster DNS, or may through another engine. */
-export const canReachDns = (target: PolicyContext, protocol: DnsProtocol): boolean =>
+export const canReachDns = (context: PolicyContext, protocol: DnsProtocol): boolean =>
   // If the policy has a rule for DNS itself, only a Deny rule can take that away, and that is a problem of its own.
-  (isolatesDirection(target.policy, 'Egress') && target.policy.egress.some(rule => isRuleForDns(rule, protocol))) ||
-  selectedPods(target).every(pod => mayReachDns(pod, protocol, target) || isDecidedElsewhere(pod, 'Egress', target))
+  (isolatesDirection(context.policy, 'Egress') && context.policy.egress.some(rule => isRuleForDns(rule, protocol))) ||
+  selectedPods(context).every(pod => mayReachDns(pod, protocol, context) || isDecidedElsewhere(pod, 'Egress', context))

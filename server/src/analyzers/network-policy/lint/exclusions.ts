@@ -67,14 +67,14 @@ interface Rival {
   policy: IndexedPolicy | undefined
 }
 
-export function listRivalPeers(direction: Direction, target: PolicyContext): Rival[] {
-  const { policy, lookup } = target
+export function listRivalPeers(direction: Direction, context: PolicyContext): Rival[] {
+  const { policy, lookup } = context
   const others = lookup
     .policies(namespaceOfPolicy(policy), policy.podSelector.matchLabels)
     .filter(
       indexed =>
-        isOtherPolicy(target, indexed) &&
-        hasKnownNamespace(target) &&
+        isOtherPolicy(context, indexed) &&
+        hasKnownNamespace(context) &&
         isolatesDirection(indexed.policy, direction) &&
         coversSelector(indexed.policy.podSelector, policy.podSelector),
     )

@@ -21,16 +21,16 @@ export interface Exposure extends SensitivePort {
 }
 
 /** The ingress rules that open a sensitive port to everyone, each with the first such port. */
-export function findExposedPorts(target: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
-  const { policy, object } = target
+export function findExposedPorts(context: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
+  const { policy, object } = context
   const exposuresByRule = new Map<NetworkPolicyRule, Exposure>()
-  const wide = policy.ingress.filter(rule => isWide(rule, target))
+  const wide = policy.ingress.filter(rule => isWide(rule, context))
   if (wide.length === 0 || policy.incomplete || !isFinalObject(object) || !isolatesDirection(policy, 'Ingress'))
     return exposuresByRule
-  const pods = selectedPods(target).filter(pod => !pod.hostNetwork && !isDecidedElsewhere(pod, 'Ingress', target))
+  const pods = selectedPods(context).filter(pod => !pod.hostNetwork && !isDecidedElsewhere(pod, 'Ingress', context))
   if (pods.length === 0) return exposuresByRule
   const workloads = pods.flatMap(({ workload }) =>
-    workload && isWrittenForWorkload(target, workload, target.areTogether) ? [workload] : [],
+    workload && isWrittenForWorkload(context, workload, context.areTogether) ? [workload] : [],
   )
   const declared = workloads.flatMap(({ ports }) => ports)
   const named = new Map(declared.map(({ name, port }) => [name, port]))
@@ -44,7 +44,7 @@ export function findExposedPorts(target: PolicyContext): ReadonlyMap<NetworkPoli
       ...[...servers.values()].filter(({ port }) => opensPort(rule, 'TCP', port)),
     ].flatMap(exposed => {
       const isOpenTo = (source: Endpoint) =>
-        pods.some(pod => !mayDenyTcpPort(pod, 'Ingress', source, exposed.port, target))
+        pods.some(pod => !mayDenyTcpPort(pod, 'Ingress', source, exposed.port, context))
       const audience = audienceOf(rule, isOpenTo(STRANGERS.internet), isOpenTo(STRANGERS.cluster))
       return audience ? { ...exposed, ...audience } : []
     })
@@ -64,12 +64,12 @@ function audienceOf({ peers }: NetworkPolicyRule, isOpenToInternet: boolean, isO
 }
 
 /** If a second dash or an undone exclusion is the cause, other rules report that. */
-function isWide(rule: NetworkPolicyRule, target: PolicyContext): boolean {
+function isWide(rule: NetworkPolicyRule, context: PolicyContext): boolean {
   const { peers } = rule
   if (peers.length === 0 || peers.some(isInternet)) return true
   if (!peers.some(isEveryPod) || peers.some(peer => !peer.ipBlock && hasExclusions(peer))) return false
   const pair = findFirstOrPair(rule)
-  return !pair || !findOrPairEvidence(pair, target)
+  return !pair || !findOrPairEvidence(pair, context)
 }
 
 /** Two halves are a common way around checks for 0.0.0.0/0. */

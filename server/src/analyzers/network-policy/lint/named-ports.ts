@@ -18,20 +18,20 @@ export interface NamedPort {
 }
 
 /** Named ports of rules whose pods are in the files. */
-export const listNamedPorts = (target: PolicyInCluster): NamedPort[] =>
-  allPolicyRules(target.policy).flatMap(rule => listNamedPortsOfRule(rule, target))
+export const listNamedPorts = (context: PolicyInCluster): NamedPort[] =>
+  allPolicyRules(context.policy).flatMap(rule => listNamedPortsOfRule(rule, context))
 
-export function listNamedPortsOfRule(rule: NetworkPolicyRule, target: PolicyInCluster): NamedPort[] {
+export function listNamedPortsOfRule(rule: NetworkPolicyRule, context: PolicyInCluster): NamedPort[] {
   // A program completes a policy without a name, usually also its selector and the pods' ports.
-  if (target.policy.metadata.name === '') return []
+  if (context.policy.metadata.name === '') return []
   const named = rule.ports.flatMap(port =>
     typeof port.port === 'string' && isPortName(port.port) ? [{ port, name: port.port }] : [],
   )
-  if (named.length === 0 || rule.incomplete || target.policy.podSelector.incomplete) return []
-  const pods = destinationsOfRule(rule, target)
+  if (named.length === 0 || rule.incomplete || context.policy.podSelector.incomplete) return []
+  const pods = destinationsOfRule(rule, context)
   if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
   const ports = pods.flatMap(pod => pod.ports)
-  const wide = selectsWholeNamespace(rule, target)
+  const wide = selectsWholeNamespace(rule, context)
   const listed = new Set(named.map(({ name }) => name))
   return named.map(namedPort => ({ ...namedPort, listed, ports, wide }))
 }

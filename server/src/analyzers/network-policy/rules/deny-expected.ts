@@ -52,16 +52,16 @@ policyTypes: [Ingress]`),
     undone:
       'This policy blocks no {direction} traffic: "{by}" allows all of it for the same pods, and policies are additive.',
   },
-  check(target, { report }) {
-    const { policy, lookup } = target
-    if (policy.incomplete || !hasKnownNamespace(target)) return
+  check(context, { report }) {
+    const { policy, lookup } = context
+    if (policy.incomplete || !hasKnownNamespace(context)) return
     for (const type of DIRECTIONS) {
       if (!isolatesDirection(policy, type) || rulesForDirection(policy, type).length > 0) continue
       const by = allowingAll(lookup)(
         JSON.stringify([type, namespaceOfPolicy(policy), [...policy.podSelector.matchLabels]]),
       ).find(
         otherPolicy =>
-          isOtherPolicy(target, otherPolicy) &&
+          isOtherPolicy(context, otherPolicy) &&
           isolatesDirection(otherPolicy.policy, type) &&
           coversSelector(otherPolicy.policy.podSelector, policy.podSelector),
       )

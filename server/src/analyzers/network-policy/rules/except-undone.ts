@@ -55,13 +55,13 @@ ingress:
     peer: '{word} does not block {what}: item {by} of this list allows it, and one matching item is enough.',
     other: '{word} does not block {what}: policy "{by}" allows it for the same pods.',
   },
-  check(target, { report }) {
-    if (target.policy.incomplete) return
-    const rivalsIn = memoize((direction: Direction) => listRivalPeers(direction, target))
-    for (const rule of allPolicyRules(target.policy)) {
+  check(context, { report }) {
+    if (context.policy.incomplete) return
+    const rivalsIn = memoize((direction: Direction) => listRivalPeers(direction, context))
+    for (const rule of allPolicyRules(context.policy)) {
       const undone = rule.peers
         .filter(hasExclusions)
-        .flatMap(peer => listPeerExclusions(peer, target))
+        .flatMap(peer => listPeerExclusions(peer, context))
         .flatMap(exclusion => {
           const by = rivalsIn(rule.direction).find(
             rival => exclusion.isAllowedBy(rival) && (rival.rule === rule || coversPorts(rival.rule.ports, rule.ports)),

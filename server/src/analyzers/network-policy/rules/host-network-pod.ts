@@ -80,16 +80,16 @@ spec:
       'Most network plugins do not apply policies to the pods of {kind} "{name}", because they use hostNetwork.',
     peer: 'Most network plugins do not match the pods of {kind} "{name}" by label, because they use hostNetwork. {advice}.',
   },
-  check(target, { report }) {
-    const { policy } = target
-    const selectedHostPod = selectsAll(policy.podSelector) ? undefined : hostOnly(selectedWorkloads(target))
+  check(context, { report }) {
+    const { policy } = context
+    const selectedHostPod = selectsAll(policy.podSelector) ? undefined : hostOnly(selectedWorkloads(context))
     if (selectedHostPod) report('selected', atKey(policy.podSelector.path), nameOf(selectedHostPod))
-    const advice = target.index.isCilium
+    const advice = context.index.isCilium
       ? allowEntityAdvice('host and remote-node')
       : 'Try an ipBlock with the node addresses'
     for (const peer of allPolicyRules(policy).flatMap(({ peers }) => peers)) {
       const { podSelector } = peer
-      const peerHostPod = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, target)) : undefined
+      const peerHostPod = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, context)) : undefined
       if (peerHostPod && podSelector) report('peer', atKey(podSelector.path), { ...nameOf(peerHostPod), advice })
     }
   },

@@ -40,10 +40,10 @@ egress:
     implied:
       'Without policyTypes this policy also blocks all ingress to the selected pods. If that is not intended, set policyTypes: [Egress].',
   },
-  check(target, { report }) {
-    const { policy } = target
+  check(context, { report }) {
+    const { policy } = context
     if (policy.incomplete || policy.policyTypes.length > 0 || policy.egress.length === 0) return
-    if (hasDirectionSection(target, 'Ingress') || isIsolatedAnyway(target)) return
+    if (hasDirectionSection(context, 'Ingress') || isIsolatedAnyway(context)) return
     const spec = policySpecPath(policy)
     report(
       'implied',
@@ -54,17 +54,17 @@ egress:
   },
 })
 
-const isIsolatedAnyway = (target: PolicyContext): boolean =>
-  selectedPods(target).every(pod =>
-    selectPoliciesOfOtherKinds(pod, 'Ingress', target).some(({ isolates }) => isolates),
+const isIsolatedAnyway = (context: PolicyContext): boolean =>
+  selectedPods(context).every(pod =>
+    selectPoliciesOfOtherKinds(pod, 'Ingress', context).some(({ isolates }) => isolates),
   ) ||
-  target.lookup
-    .policies(namespaceOfPolicy(target.policy), target.policy.podSelector.matchLabels)
+  context.lookup
+    .policies(namespaceOfPolicy(context.policy), context.policy.podSelector.matchLabels)
     .some(
       otherPolicy =>
-        isOtherPolicy(target, otherPolicy) &&
+        isOtherPolicy(context, otherPolicy) &&
         otherPolicy.policy.policyTypes.includes('Ingress') &&
-        coversSelector(otherPolicy.policy.podSelector, target.policy.podSelector),
+        coversSelector(otherPolicy.policy.podSelector, context.policy.podSelector),
     )
 
 const withTypes = (path: Path, value: string[]): FixPlan => ({

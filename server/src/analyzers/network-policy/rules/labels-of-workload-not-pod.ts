@@ -40,13 +40,13 @@ ingress:
   messages: {
     owner: 'This selects no pods: these labels belong to {kind} "{name}" itself. Its pods have {labels}.',
   },
-  check(target, { report }) {
-    const { policy } = target
+  check(context, { report }) {
+    const { policy } = context
     const ofPeers = allPolicyRules(policy).flatMap(rule =>
-      rule.peers.map(peer => ({ selector: peer.podSelector, mistake: diagnosePeer(peer, rule, target) })),
+      rule.peers.map(peer => ({ selector: peer.podSelector, mistake: diagnosePeer(peer, rule, context) })),
     )
     for (const { selector, mistake } of [
-      { selector: policy.podSelector, mistake: diagnoseSubject(target) },
+      { selector: policy.podSelector, mistake: diagnoseSubject(context) },
       ...ofPeers,
     ]) {
       if (!selector || mistake?.type !== 'owner') continue

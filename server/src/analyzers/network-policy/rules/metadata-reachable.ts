@@ -54,15 +54,15 @@ egress:
     reachable:
       'This range includes 169.254.169.254, where most clouds return node credentials. Exclude it unless the pods need them.',
   },
-  check(target, { report, memo }) {
-    const { policy } = target
+  check(context, { report, memo }) {
+    const { policy } = context
     const address = parseCidr(ADDRESS)
     if (policy.incomplete || !address || !isolatesDirection(policy, 'Egress')) return
     const rules = policy.egress.filter(rule => opensPort(rule, 'TCP', 80))
     if (rules.some(({ peers }) => peers.length === 0)) return
     const isDenied = () =>
-      selectedPods(target).every(pod =>
-        mayDenyTcpPort(pod, 'Egress', sampleAddressEndpoint(address.address), 80, target),
+      selectedPods(context).every(pod =>
+        mayDenyTcpPort(pod, 'Egress', sampleAddressEndpoint(address.address), 80, context),
       )
     for (const rule of rules) {
       if (memo(findEmptyRuleLists).has(rule)) continue

@@ -52,8 +52,8 @@ ingress:
   messages: {
     open: 'This allows pods from every namespace: anyone who can create pods in the cluster can give them these labels.',
   },
-  check(target, { report }) {
-    const { policy } = target
+  check(context, { report }) {
+    const { policy } = context
     if (policy.incomplete || !isolatesDirection(policy, 'Ingress')) return
     // A rule that allows everything is the larger problem.
     if (policy.ingress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
@@ -62,19 +62,19 @@ ingress:
         const { path, namespaceSelector, podSelector } = peer
         if (!namespaceSelector || !podSelector || !selectsAllNamespaces(namespaceSelector) || selectsAll(podSelector))
           continue
-        report('open', atValue([...path, 'namespaceSelector']), {}, { fixes: onlyWhereTheyAre(peer, target) })
+        report('open', atValue([...path, 'namespaceSelector']), {}, { fixes: onlyWhereTheyAre(peer, context) })
       }
     }
   },
 })
 
 /** A fix only if the checked files have such pods in exactly one namespace. */
-function onlyWhereTheyAre(peer: Peer, target: PolicyContext): FixPlan[] {
-  const namespaces = [...new Set(podsMatchingPeer(peer, target).map(({ namespace }) => namespace))]
+function onlyWhereTheyAre(peer: Peer, context: PolicyContext): FixPlan[] {
+  const namespaces = [...new Set(podsMatchingPeer(peer, context).map(({ namespace }) => namespace))]
   const [only] = namespaces
   if (only === undefined || namespaces.length > 1 || !isDns1123Label(only)) return []
   const path = [...peer.path, 'namespaceSelector']
-  if (only === namespaceOfPolicy(target.policy)) {
+  if (only === namespaceOfPolicy(context.policy)) {
     return [{ title: 'Allow only pods from this namespace', changes: [{ op: 'remove', path }] }]
   }
   const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: only } }

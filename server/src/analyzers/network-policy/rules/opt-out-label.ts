@@ -37,8 +37,8 @@ policyTypes: [Ingress]`,
     open: 'Anyone who can create pods here can avoid this policy with the label "{key}". Select all pods.',
     used: 'Anyone who can create pods here can avoid this policy with the label "{key}", as {kind} "{name}" does. Select all pods.',
   },
-  check(target, { report }) {
-    const { policy, object, cluster } = target
+  check(context, { report }) {
+    const { policy, object, cluster } = context
     if (policy.incomplete || !isFinalObject(object)) return
     const namespace = namespaceOfPolicy(policy)
     const directions = DIRECTIONS.filter(direction => isolatesDirection(policy, direction))
@@ -46,8 +46,8 @@ policyTypes: [Ingress]`,
       const pod = toPodEndpoint({ namespace, labels: new Map([[key, value]]) }, cluster)
       return directions.some(
         direction =>
-          findIsolatingPolicies(pod, direction, target)?.length === 0 &&
-          !isRestrictedByOtherKind(pod, direction, target),
+          findIsolatingPolicies(pod, direction, context)?.length === 0 &&
+          !isRestrictedByOtherKind(pod, direction, context),
       )
     })
     if (!condition) return
@@ -55,7 +55,7 @@ policyTypes: [Ingress]`,
       .workloadsIn(namespace)
       .slice(0)
       .filter(({ labels }) => !meetsRequirement(labels, condition))
-    const user = users.find(pod => directions.some(direction => isWorkloadUnprotected(pod, direction, target)))
+    const user = users.find(pod => directions.some(direction => isWorkloadUnprotected(pod, direction, context)))
     const data = { key: condition.key, ...(user && { kind: user.kind, name: user.name }) }
     report(user ? 'used' : 'open', atValue([...condition.path, 'key']), data, {
       fixes: [{ title: 'Select all pods', changes: [{ op: 'set', path: policy.podSelector.path, value: {} }] }],

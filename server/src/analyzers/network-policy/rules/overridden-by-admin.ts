@@ -38,11 +38,11 @@ export default defineRule<PolicyContext>()({
   messages: {
     denied: 'This rule has no effect: {rule} of {by} (Admin tier, priority {priority}) denies the traffic first.',
   },
-  check(target, { report }) {
-    const { policy, object, cluster, index } = target
+  check(policyContext, { report }) {
+    const { policy, object, cluster, index } = policyContext
     if (policy.incomplete || !isFinalObject(object) || !index.ofOtherKinds.some(({ tier }) => tier === 'Admin')) return
     const pod = createOpenSamplePod(policy, cluster, namespaceOfPolicy(policy))
-    const context = { ...target, evaluator: adminTierOf(index) }
+    const context = { ...policyContext, evaluator: adminTierOf(index) }
     for (const rule of allPolicyRules(policy).filter(({ direction }) => isolatesDirection(policy, direction))) {
       const denials = endsOf(rule, pod, context).map(peerEndpoint => findDenial(rule, pod, peerEndpoint, context))
       const [first] = denials
@@ -63,20 +63,20 @@ const adminTierOf = memoizeByObject((index: PolicyIndex) =>
 const ALL_IPV4 = { ipBlock: { path: [], cidr: '0.0.0.0/0', except: [], incomplete: false } }
 
 /** Ends that together represent all peers of a rule. */
-function endsOf({ peers, direction }: NetworkPolicyRule, pod: PodEndpoint, target: PolicyContext): Endpoint[] {
-  const others = listRulesInTiers(target.evaluator.policies(sideOfDirection(direction), pod), direction, ['Admin'])
+function endsOf({ peers, direction }: NetworkPolicyRule, pod: PodEndpoint, context: PolicyContext): Endpoint[] {
+  const others = listRulesInTiers(context.evaluator.policies(sideOfDirection(direction), pod), direction, ['Admin'])
   const bounds = others.flatMap(rule => rule.peers.flatMap(({ ipBlock }) => (ipBlock ? boundsOfIpBlock(ipBlock) : [])))
   const listed = (peers.length > 0 ? peers : [ALL_IPV4]).flatMap(({ ipBlock, ...selectors }) =>
     ipBlock
       ? [...boundsOfIpBlock(ipBlock), ...bounds].filter(ip => isInIpBlock(ipBlock, ip)).map(sampleAddressEndpoint)
-      : createOpenSamplePod(selectors, target.cluster, pod.namespace),
+      : createOpenSamplePod(selectors, context.cluster, pod.namespace),
   )
-  return peers.length > 0 ? listed : [createOpenSamplePod({}, target.cluster), ...listed]
+  return peers.length > 0 ? listed : [createOpenSamplePod({}, context.cluster), ...listed]
 }
 
 /** A rule of the Admin tier, if this tier certainly denies all ports of `rule`. */
-function findDenial(rule: NetworkPolicyRule, pod: PodEndpoint, peerEndpoint: Endpoint, target: PolicyContext) {
-  const { mayAllow, mayDeny } = decidePodTraffic(pod, rule.direction, peerEndpoint, target)
+function findDenial(rule: NetworkPolicyRule, pod: PodEndpoint, peerEndpoint: Endpoint, context: PolicyContext) {
+  const { mayAllow, mayDeny } = decidePodTraffic(pod, rule.direction, peerEndpoint, context)
   const written = portsOfRule(rule, rule.direction === 'Egress' ? peerEndpoint : pod)
   const ports = unionOfPorts<never>(written.map(range => ({ ...range, reasons: [] })))
   if (intersectPorts(ports, mayAllow).length > 0) return undefined

@@ -41,11 +41,11 @@ ingress:
     elsewhere:
       'This allows every pod in the selected namespaces: separate items are combined with OR. No pod in "{namespace}" has these labels, so put both selectors in one item.',
   },
-  check(target, { report }) {
-    const namespace = namespaceOfPolicy(target.policy)
-    for (const rule of allPolicyRules(target.policy)) {
+  check(context, { report }) {
+    const namespace = namespaceOfPolicy(context.policy)
+    for (const rule of allPolicyRules(context.policy)) {
       const pair = findFirstOrPair(rule)
-      const message = pair && findOrPairEvidence(pair, target)
+      const message = pair && findOrPairEvidence(pair, context)
       if (message)
         report(
           message,

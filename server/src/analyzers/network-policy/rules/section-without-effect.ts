@@ -39,12 +39,12 @@ ingress:
       'These {section} rules have no effect: policyTypes does not list {type}, so this policy does not restrict {section} traffic.',
     denied: 'An empty "{section}" blocks nothing here: policyTypes does not list {type}.',
   },
-  check(target, { report }) {
-    const { policy } = target
+  check(context, { report }) {
+    const { policy } = context
     // kube-apiserver rejects an unknown type, which may be a misspelling of the missing one.
     if (policy.incomplete || !policy.policyTypes.every(type => POLICY_TYPES.includes(type))) return
     for (const type of DIRECTIONS) {
-      if (isolatesDirection(policy, type) || !hasDirectionSection(target, type)) continue
+      if (isolatesDirection(policy, type) || !hasDirectionSection(context, type)) continue
       const hasRules = rulesForDirection(policy, type).length > 0
       const isHabit = !hasRules && policy.policyTypes.length > 0
       report(

@@ -15,8 +15,8 @@ const unknownName = defineCheck<PolicyContext>()({
     known:
       'This port allows nothing: no container of these pods has a port named "{name}". Their named ports: {known}.',
   },
-  check(target, { report }) {
-    for (const { port, name, listed, ports, wide } of listNamedPorts(target)) {
+  check(context, { report }) {
+    for (const { port, name, listed, ports, wide } of listNamedPorts(context)) {
       if (ports.some(containerPort => containerPort.name === name)) continue
       const known = [
         ...new Set(ports.flatMap(containerPort => (containerPort.name === '' ? [] : [containerPort.name]))),
@@ -52,8 +52,8 @@ const otherProtocol = defineCheck<PolicyContext>()({
   messages: {
     other: 'This port allows nothing: "{name}" is {had} on these pods, not {protocol}.',
   },
-  check(target, { report }) {
-    for (const { port, name, ports } of listNamedPorts(target)) {
+  check(context, { report }) {
+    for (const { port, name, ports } of listNamedPorts(context)) {
       const protocol = protocolOfPort(port)
       const [first, ...more] = [
         ...new Set(

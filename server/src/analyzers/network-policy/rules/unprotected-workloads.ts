@@ -43,23 +43,23 @@ type Report = RuleContext<unknown, keyof typeof DEFINITION.messages>['report']
 
 export default defineRule<PolicyContext>()({
   ...DEFINITION,
-  check(target, { report }) {
-    const { policy, object } = target
+  check(context, { report }) {
+    const { policy, object } = context
     const namespace = namespaceOfPolicy(policy)
-    const leading = target.leadingPolicyIn(namespace)
-    if (!leading || isOtherPolicy(target, leading) || policy.incomplete) return
+    const leading = context.leadingPolicyIn(namespace)
+    if (!leading || isOtherPolicy(context, leading) || policy.incomplete) return
     // Unrelated files without a namespace all count as "default".
     const coverage = namespaceCoverage(
       namespace,
-      target,
-      workload => namespace !== 'default' || target.areTogether(object, workload.object),
+      context,
+      workload => namespace !== 'default' || context.areTogether(object, workload.object),
     )
-    if (DIRECTIONS.every(direction => coverage[direction].length === 0) || hasOtherCause(target)) return
+    if (DIRECTIONS.every(direction => coverage[direction].length === 0) || hasOtherCause(context)) return
     reportGaps(
       { namespace, object, metadata: policy.metadata },
       atKey(policySpecPath(policy)),
       coverage,
-      target,
+      context,
       report,
     )
   },
@@ -68,17 +68,17 @@ export default defineRule<PolicyContext>()({
 /** The same rule for a namespace that has no policy to report it at. */
 export const workloadWithoutPoliciesRule = defineRule<ClusterContext & { workload: Workload }>()({
   ...DEFINITION,
-  check(target, { report }) {
-    const { workload } = target
-    const unprotectedNamespace = target.withoutPolicies(workload.namespace)
+  check(context, { report }) {
+    const { workload } = context
+    const unprotectedNamespace = context.withoutPolicies(workload.namespace)
     if (!unprotectedNamespace || !isSameObject(unprotectedNamespace.leading.object, workload.object)) return
-    reportGaps(workload, atValue([...workload.metadata.path, 'name']), unprotectedNamespace.coverage, target, report)
+    reportGaps(workload, atValue([...workload.metadata.path, 'name']), unprotectedNamespace.coverage, context, report)
   },
 })
 
-function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: ClusterContext, report: Report): void {
+function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, context: ClusterContext, report: Report): void {
   const { namespace } = host
-  const local = target.index.around(namespace).filter(indexed => indexed.namespace !== CLUSTER_WIDE)
+  const local = context.index.around(namespace).filter(indexed => indexed.namespace !== CLUSTER_WIDE)
   const isIsolated = (direction: Direction) => local.some(({ policy }) => isolatesDirection(policy, direction))
   const hasPolicies = DIRECTIONS.some(isIsolated)
   const [exposed] = coverage.Ingress.flatMap(serversIn)
@@ -112,7 +112,7 @@ function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: 
   report(exposed ? 'server' : 'open', at, data, {
     ...(exposed && { severity: 'warning' }),
     related,
-    fixes: defaultDenyFixes(host, gaps, target.lookup),
+    fixes: defaultDenyFixes(host, gaps, context.lookup),
   })
 }
 
@@ -123,12 +123,12 @@ const serversIn = (pod: Workload) =>
   listSensitivePorts(pod).map(({ server }) => ({ kind: pod.kind, name: pod.name, server }))
 
 /** Other rules report a misspelled selector, and a label that avoids the default deny. A patch can change a selector. */
-const hasOtherCause = (target: PolicyContext): boolean =>
-  target.lookup
-    .policiesIn(namespaceOfPolicy(target.policy))
+const hasOtherCause = (context: PolicyContext): boolean =>
+  context.lookup
+    .policiesIn(namespaceOfPolicy(context.policy))
     .some(
       ({ policy, object }) =>
         !isFinalObject(object) ||
         listOptOutConditions(policy).length > 0 ||
-        diagnoseSubject({ ...target, policy, object }),
+        diagnoseSubject({ ...context, policy, object }),
     )

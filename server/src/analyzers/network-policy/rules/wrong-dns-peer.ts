@@ -51,10 +51,10 @@ const withOwnLabels = defineCheck<PolicyContext>()({
       'This peer matches no DNS pods: they do not have the label "{key}: {value}" of this policy. Remove it here.',
     added: 'kustomize adds "{key}: {value}" to this peer, which then matches no DNS pods. Use matchExpressions.',
   },
-  check(target, { report }) {
-    const { policy, object } = target
+  check(context, { report }) {
+    const { policy, object } = context
     // If the added labels leave the policy without pods, netpol/selects-no-pods reports them once.
-    const isReported = () => diagnoseSubject(target)?.type === 'added-label'
+    const isReported = () => diagnoseSubject(context)?.type === 'added-label'
     for (const peer of policy.egress.flatMap(({ peers }) => peers).filter(isForDns)) {
       // The other check reports a peer that selects no DNS pods anyway.
       if (!peer.namespaceSelector && policy.metadata.namespace !== 'kube-system') continue

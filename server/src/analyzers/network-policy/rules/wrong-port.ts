@@ -23,8 +23,8 @@ export default defineRule<PolicyContext>()({
     slip: '{kind} "{name}" has no port {port}. Did you mean {meant}, to which Service "{service}" sends?',
     closed: '{kind} "{name}" has no port {port}. Service "{service}" sends to {meant}, which no rule allows.',
   },
-  check(target, { report }) {
-    const mistakes = allPolicyRules(target.policy).flatMap(rule => diagnosePorts(rule, target))
+  check(context, { report }) {
+    const mistakes = allPolicyRules(context.policy).flatMap(rule => diagnosePorts(rule, context))
     // One corrected port opens the pods, so their other ports are no further problems.
     const isOnlyClosed = mistakes.every(({ type }) => type === 'closed')
     const reported = isOnlyClosed ? mistakes.slice(0, 1) : mistakes.filter(({ type }) => type === 'slip')

@@ -56,8 +56,8 @@ const isMeantFor = ({ rule, to }: MistakenItem, permission: RequestAttributes): 
 
 /** The items for which rbac/unknown-resource knows the intended resource. */
 function listMistakenItems({ object, model }: IndexedRole, context: CheckContext): MistakenItem[] {
-  const target = createRbacContext(object, model, context)
-  const lists = accessListsOfRole(target, context.version)
+  const rbacContext = createRbacContext(object, model, context)
+  const lists = accessListsOfRole(rbacContext, context.version)
   const faulty = lists.memo(findFaultyResources).flatMap(faultyItem => {
     const { list, index, item } = faultyItem
     return listIntendedResources(faultyItem).map(to => ({ role: list.role, rule: list.rule, index, item, to }))
@@ -66,7 +66,7 @@ function listMistakenItems({ object, model }: IndexedRole, context: CheckContext
     ...faulty,
     ...lists.memo(findAbsentResources).flatMap(({ home, ...absent }) => (home ? { ...absent, to: home } : [])),
     ...lists.resources.flatMap(list => listItemsOfMisspelledGroup(list, context.version)),
-    ...findNearPlurals(target),
+    ...findNearPlurals(rbacContext),
   ]
 }
 

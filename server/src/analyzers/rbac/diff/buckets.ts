@@ -123,8 +123,8 @@ export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group 
 const writesOf = (holding: Holding, group: string, resource: string) =>
   holding.given.rules.flatMap(effective => {
     const { resourceNames } = effective.rule
-    const target = { apiGroups: [group], resources: [resource], ...(resourceNames.length > 0 && { resourceNames }) }
-    return WRITES.map(verb => ({ effective, rule: { ...target, verbs: [verb] } })).filter(
+    const requestTarget = { apiGroups: [group], resources: [resource], ...(resourceNames.length > 0 && { resourceNames }) }
+    return WRITES.map(verb => ({ effective, rule: { ...requestTarget, verbs: [verb] } })).filter(
       ({ rule }) => findUncoveredPermissions(toPolicyRule(rule), '', [effective.rule]).length === 0,
     )
   })

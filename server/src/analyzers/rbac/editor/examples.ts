@@ -90,17 +90,17 @@ function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiReques
   if (verb === undefined) return undefined
   const path = chooseUrl(rule)
   if (path !== undefined) return { ...who, verb, path }
-  const target = chooseResource(rule)
+  const requestTarget = chooseResource(rule)
   const [resourceName] = rule.resourceNames
-  if (!target || hasPlaceholder(resourceName ?? '')) return undefined
-  const [resource = '', subresource] = target.resource.split('/')
-  const isNamespaced = findResourceInGroup(target.group, resource)?.namespaced ?? true
+  if (!requestTarget || hasPlaceholder(resourceName ?? '')) return undefined
+  const [resource = '', subresource] = requestTarget.resource.split('/')
+  const isNamespaced = findResourceInGroup(requestTarget.group, resource)?.namespaced ?? true
   const isNameless = NAMELESS_VERBS.includes(verb) && subresource === undefined
   const name = resourceName ?? (isNameless ? undefined : 'example')
   return {
     ...who,
     verb,
-    apiGroup: target.group,
+    apiGroup: requestTarget.group,
     resource,
     ...(subresource !== undefined && { subresource }),
     ...(isNamespaced && { namespace: isDns1123Label(namespace) ? namespace : 'default' }),

@@ -106,7 +106,7 @@ export function breakDownRule(rule: GrantedRule, request: RequestAttributes): Re
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   if (verbs.length === 0) return []
   const none = { ...request, apiGroup: '', apiVersion: '', resource: '', subresource: '', name: '', path: '' }
-  const targets = apiGroups.flatMap(apiGroup =>
+  const requestTargets = apiGroups.flatMap(apiGroup =>
     resources.flatMap(text => {
       const [resource = '', ...rest] = text.split('/')
       const names = resourceNames.length > 0 ? resourceNames : ['']
@@ -114,7 +114,7 @@ export function breakDownRule(rule: GrantedRule, request: RequestAttributes): Re
     }),
   )
   const urls = nonResourceURLs.map(path => ({ ...none, resourceRequest: false, path }))
-  return [...targets, ...urls].flatMap(target => verbs.map(verb => ({ ...target, verb })))
+  return [...requestTargets, ...urls].flatMap(requestTarget => verbs.map(verb => ({ ...requestTarget, verb })))
 }
 
 /** What the written object itself grants to the user only counts if the cluster already has it. */

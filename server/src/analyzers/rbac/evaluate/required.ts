@@ -38,10 +38,10 @@ export function listImpersonationPermissions(
   const groups = (actingAs.groups ?? []).filter(group => !implied.includes(group))
   const sent = normalizeRequest(request)
   const account = parseServiceAccountUser(name)
-  const target: Identity = account ? { resource: 'serviceaccounts', ...account } : { resource: 'users', name }
-  const legacy = [target, ...groups.map(groupNamed)].map(identity => requireIdentity(sent, 'impersonate', '', identity))
+  const identity: Identity = account ? { resource: 'serviceaccounts', ...account } : { resource: 'users', name }
+  const legacy = [identity, ...groups.map(groupNamed)].map(identity => requireIdentity(sent, 'impersonate', '', identity))
   if (!isConstrained) return legacy
-  const modes = [legacy, ...constrainedModes(sent, target, groups)]
+  const modes = [legacy, ...constrainedModes(sent, identity, groups)]
   const isHeld = ({ asked }: Required) => authorize(asked, index).allowed
   return modes.find(mode => mode.every(isHeld)) ?? modes.find(mode => mode.some(isHeld)) ?? legacy
 }
@@ -66,7 +66,7 @@ function requireIdentity(sent: RequestAttributes, verb: string, apiGroup: string
 const NODE = 'system:node:'
 
 /** Each mode needs a permission for the identity, and one for the request. Only a plain user can be given groups. */
-function constrainedModes(sent: RequestAttributes, target: Identity, groups: readonly string[]): Required[][] {
+function constrainedModes(sent: RequestAttributes, identity: Identity, groups: readonly string[]): Required[][] {
   const mode = (name: string, identities: readonly Identity[], dependsOn?: string): Required[] => {
     const verb = `impersonate-on:${name}:${sent.verb}`
     const reason = `${quoteIfNeeded(sent.user ?? '')} needs ${verb} for this request`
@@ -75,14 +75,14 @@ function constrainedModes(sent: RequestAttributes, target: Identity, groups: rea
       { asked: { ...sent, verb }, label: 'impersonation', reason, ...(dependsOn && { dependsOn }) },
     ]
   }
-  const node = target.resource === 'users' && target.name.startsWith(NODE) ? target.name.slice(NODE.length) : ''
-  if (target.resource === 'users' && node === '') {
+  const node = identity.resource === 'users' && identity.name.startsWith(NODE) ? identity.name.slice(NODE.length) : ''
+  if (identity.resource === 'users' && node === '') {
     if (groups.includes(MASTERS) || groups.includes('')) return []
     const lists = [groups, ...(groups.length >= 4 ? [['*']] : [])]
-    return lists.map(list => mode('user-info', [target, ...list.map(groupNamed)]))
+    return lists.map(list => mode('user-info', [identity, ...list.map(groupNamed)]))
   }
   if (groups.length > 0) return []
-  if (node === '') return [mode('serviceaccount', [target])]
+  if (node === '') return [mode('serviceaccount', [identity])]
   const ownNode = `whether the token is that of a pod on node ${quoteIfNeeded(node)}`
   return [
     mode('arbitrary-node', [{ resource: 'nodes', name: node }]),

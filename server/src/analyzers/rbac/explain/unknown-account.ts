@@ -59,12 +59,12 @@ function similarAccount(
 /** The request as sent by the account that is suggested. One without a namespace is in that of the question. */
 export function withSuggestedAccount(request: ApiRequest, [unknown]: readonly UnknownName[]): ApiRequest {
   if (!unknown?.meant) return request
-  const { actingAs, user, groups, ...target } = request
+  const { actingAs, user, groups, ...requestTarget } = request
   const asked = parseServiceAccountUser(toAuthorizationAttributes(request).user ?? '')
   const { namespace, name } = unknown.meant
   const home = isDns1123Label(namespace) ? namespace : (asked?.namespace ?? (request.namespace || 'default'))
   const account = userOfAccount(home, name)
-  return { ...target, user: account, groups: impliedGroups(account) }
+  return { ...requestTarget, user: account, groups: impliedGroups(account) }
 }
 
 const accountsIn = ({ serviceAccounts, bindings }: RbacIndex, cluster: ManifestCluster) => [

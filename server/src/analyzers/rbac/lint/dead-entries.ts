@@ -14,10 +14,10 @@ import type { RbacContext } from '../rbac-context.ts'
  */
 export const withDeadEntryCaveat = (rule: Rule<RbacContext>): Rule<RbacContext> => ({
   ...rule,
-  run(target, version, memo = createRuleMemo(target, version)) {
-    const findings = rule.run(target, version, memo, { matches: 'grants' })
+  run(context, version, memo = createRuleMemo(context, version)) {
+    const findings = rule.run(context, version, memo, { matches: 'grants' })
     if (findings.length === 0 || !memo(grantsOwnEntries)) return findings
-    const reworded = rule.run(target, version, memo, { matches: 'matches' })
+    const reworded = rule.run(context, version, memo, { matches: 'matches' })
     return reworded.filter(({ severity }) => severity !== 'hint').map(withCaveat)
   },
 })

@@ -22,13 +22,13 @@ export interface MistakenItem extends RuleOfRole {
 const NEAR = 2
 
 /** A role that also names the right plural is skipped: its other entry is a leftover, or a resource without a CRD here. */
-export function findNearPlurals(target: RbacContext): MistakenItem[] {
-  const rules = listResourceRules(target)
+export function findNearPlurals(context: RbacContext): MistakenItem[] {
+  const rules = listResourceRules(context)
   const isNamed = ({ group, resource }: Definition) =>
     rules.some(({ rule }) => rule.apiGroups.includes(group) && rule.resources.includes(resource))
   return rules.flatMap(({ role, rule }) =>
     rule.resources.flatMap((item, index) => {
-      const definition = findNearDefinition(item, rule.apiGroups, target.context)
+      const definition = findNearDefinition(item, rule.apiGroups, context.context)
       if (!definition || isNamed(definition)) return []
       const resource = definition.resource + item.slice(withoutSubresource(item).length)
       return { role, rule, index, item, to: { group: definition.group, resource } }

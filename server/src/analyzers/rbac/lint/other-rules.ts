@@ -26,17 +26,17 @@ const rulesOf = (role: IndexedRole | undefined): PolicyRule[] => role?.model.rul
  * The rules that the role's service account has in all namespaces. If they grant what a faulty entry means, the entry does no
  * harm. Roles of other deployments are left out, because they may be for another cluster.
  */
-export function listRulesOfRoleHolder(target: RbacContext): PolicyRule[] {
-  const { areTogether = areInOneFile } = target.context
-  return holderRoles(target)
-    .filter(role => role && areTogether(target.object, role.object))
+export function listRulesOfRoleHolder(context: RbacContext): PolicyRule[] {
+  const { areTogether = areInOneFile } = context.context
+  return holderRoles(context)
+    .filter(role => role && areTogether(context.object, role.object))
     .flatMap(rulesOf)
 }
 
 /** For a Role, the same with the ClusterRole of which it may be the limited alternative. */
-export function listClusterWideRules(target: RbacContext): PolicyRule[] {
-  const { object, context, model } = target
+export function listClusterWideRules(rbacContext: RbacContext): PolicyRule[] {
+  const { object, context, model } = rbacContext
   const { name } = model.metadata
   const namesake = hasPlaceholder(name) ? undefined : getDeployedRbacIndex(object, context).role('', name)
-  return [namesake, ...holderRoles(target)].flatMap(rulesOf)
+  return [namesake, ...holderRoles(rbacContext)].flatMap(rulesOf)
 }

@@ -30,8 +30,8 @@ export const hasTooManyResourcePairs = ({ apiGroups, resources }: PolicyRule): b
   apiGroups.length * resources.length > INPUT_LIMITS.resourcePairs
 
 /** The rules for resources whose groups are not filled in by a template. */
-export const listResourceRules = (target: RbacContext): RuleOfRole[] =>
-  listUntemplatedRules(target).filter(
+export const listResourceRules = (context: RbacContext): RuleOfRole[] =>
+  listUntemplatedRules(context).filter(
     ({ rule }) =>
       rule.resources.length > 0 &&
       !hasTooManyResourcePairs(rule) &&
@@ -39,5 +39,5 @@ export const listResourceRules = (target: RbacContext): RuleOfRole[] =>
       !hasOwnSyntax(rule),
   )
 
-export const listUrlRules = (target: RbacContext): RuleOfRole[] =>
-  listUntemplatedRules(target).filter(({ rule }) => rule.resources.length === 0 && rule.nonResourceURLs.length > 0)
+export const listUrlRules = (context: RbacContext): RuleOfRole[] =>
+  listUntemplatedRules(context).filter(({ rule }) => rule.resources.length === 0 && rule.nonResourceURLs.length > 0)

@@ -95,8 +95,8 @@ export const createNameLimiter = memoizeByObject((index: RbacIndex): LimitToName
   return (row, name) => ofRow(row)(name)
 })
 
-function limitToTargets(row: Escalation, targets: readonly StrongTarget[]): Escalation | undefined {
-  const [first] = targets
+function limitToTargets(row: Escalation, strongTargets: readonly StrongTarget[]): Escalation | undefined {
+  const [first] = strongTargets
   if (!first) return undefined
   const { kind, name, escalations } = first
   const isRole = kind.endsWith('Role')
@@ -104,6 +104,6 @@ function limitToTargets(row: Escalation, targets: readonly StrongTarget[]): Esca
   const [strongest] = isRole && local.length > 0 ? local : escalations
   const what = `${isRole ? 'grant' : 'act as'} ${kind} ${name}, and so ${strongest?.what}`
   if (isRole) return { ...row, what, traits: strongest?.traits.filter(trait => trait !== 'edit') ?? [] }
-  const namespaces = new Set(targets.map(({ namespace }) => namespace))
+  const namespaces = new Set(strongTargets.map(({ namespace }) => namespace))
   return { ...row, what, ...(kind === 'ServiceAccount' && { account: { name, namespaces } }) }
 }

@@ -27,7 +27,7 @@ export interface Marker extends Span {
   arguments: readonly MarkerArgument[]
   rule: GrantedRule
   /** Its arguments "namespace" and "roleName". Markers with the same target become one role. */
-  target: { namespace: string; roleName: string }
+  role: { namespace: string; roleName: string }
 }
 
 export interface MarkerArgument extends Span {
@@ -70,8 +70,8 @@ function toMarker(span: Span, comment: GoComment, prefix: Marker['prefix'], pars
     const items = itemsOf(name).map(item => (name === 'groups' && item === 'core' ? '' : item))
     return items.length > 0 ? [[list, items] as const] : []
   })
-  const target = { namespace: itemsOf('namespace').join(';'), roleName: itemsOf('roleName').join(';') }
-  return { ...span, comment, prefix, arguments: parsed, rule: Object.fromEntries(lists), target }
+  const markerRole = { namespace: itemsOf('namespace').join(';'), roleName: itemsOf('roleName').join(';') }
+  return { ...span, comment, prefix, arguments: parsed, rule: Object.fromEntries(lists), role: markerRole }
 }
 
 const ARGUMENT = /([^=,]*)(?:=((?:"[^"]*"|`[^`]*`|\{[^}]*\}|[^,])*))?,?/g

@@ -20,11 +20,11 @@ export function splitGrantedRule({
   if (verbs.length * (apiGroups.length * resources.length + nonResourceURLs.length) > INPUT_LIMITS.comparedPermissions)
     return []
   const names = resourceNames.length > 0 ? { resourceNames } : {}
-  const targets = [
+  const requestTargets = [
     ...apiGroups.flatMap(group => resources.map(resource => ({ apiGroups: [group], resources: [resource], ...names }))),
     ...nonResourceURLs.map(url => ({ nonResourceURLs: [url] })),
   ]
-  return targets.flatMap(target => verbs.map(verb => ({ ...target, verbs: [verb] })))
+  return requestTargets.flatMap(requestTarget => verbs.map(verb => ({ ...requestTarget, verbs: [verb] })))
 }
 
 export const splitGrantedRules = (rules: readonly GrantedRule[]): GrantedRule[] =>
@@ -45,6 +45,6 @@ export const withoutResourceNames = ({ resourceNames, ...rule }: GrantedRule): G
 export function summarizePermissions(permissions: readonly GrantedRule[]): string {
   const [rule, ...further] = joinGrantedRules(permissions)
   if (rule && further.length === 0) return permissionsInWords(rule)
-  const targets = permissions.flatMap(({ resources = [], nonResourceURLs = [] }) => [...resources, ...nonResourceURLs])
-  return `permissions on ${formatShortList([...new Set(targets)], unquoted)}`
+  const requestTargets = permissions.flatMap(({ resources = [], nonResourceURLs = [] }) => [...resources, ...nonResourceURLs])
+  return `permissions on ${formatShortList([...new Set(requestTargets)], unquoted)}`
 }

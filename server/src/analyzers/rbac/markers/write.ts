@@ -9,7 +9,7 @@ import { findMarkerArgument, LIST_ARGUMENTS, MARKER_PREFIX, type Marker } from '
 
 /** The line of a marker. `like` gives it its style and its role. */
 export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: string }): string {
-  const { namespace = '', roleName = '' } = like?.marker.target ?? {}
+  const { namespace = '', roleName = '' } = like?.marker.role ?? {}
   const lead = like ? like.text.slice(like.marker.start, like.marker.prefix.start) : '// '
   const coreGroup = like?.marker.arguments.some(({ items }) => items.some(({ text }) => text === 'core'))
     ? 'core'
@@ -18,10 +18,10 @@ export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: s
     const items = (rule[list] ?? []).map(item => (item === '' ? coreGroup : formatMarkerItem(item)))
     return items.length > 0 ? `${name}=${items.join(';')}` : []
   })
-  const target = Object.entries({ namespace, roleName }).flatMap(([name, value]) =>
+  const requestTarget = Object.entries({ namespace, roleName }).flatMap(([name, value]) =>
     value === '' ? [] : `${name}=${value}`,
   )
-  return `${lead}${MARKER_PREFIX}${[...lists, ...target].join(',')}`
+  return `${lead}${MARKER_PREFIX}${[...lists, ...requestTarget].join(',')}`
 }
 
 /** A name from a pasted error can contain anything, also a line break. */

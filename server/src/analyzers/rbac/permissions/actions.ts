@@ -34,8 +34,8 @@ export function createActionLister(
       const danger = describeDanger(part, namespace, () => heldIn(namespace), index)?.text
       const verb = displayText(part.verbs?.[0] ?? '')
       const partRule = toPolicyRule(part)
-      const shortTarget = permissionTargetInWords(partRule, WITHOUT_CORE_GROUP)
-      return { verb, target: permissionTargetInWords(partRule), shortTarget, ...(danger && { danger }) }
+      const shortRequestTarget = permissionTargetInWords(partRule, WITHOUT_CORE_GROUP)
+      return { verb, requestTarget: permissionTargetInWords(partRule), shortRequestTarget, ...(danger && { danger }) }
     })
   }
 }

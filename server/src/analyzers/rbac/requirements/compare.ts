@@ -58,13 +58,13 @@ export function joinIntoRequirements(permissions: readonly ComparedPermission[])
 
 function listRequests({ apiGroups = [], resources = [], verbs = [] }: GrantedRule, grantee: Grantee): ApiRequest[] {
   const { user, namespace } = grantee
-  const targets = apiGroups.flatMap(apiGroup =>
+  const requestTargets = apiGroups.flatMap(apiGroup =>
     resources.map(item => {
       const [resource = '', subresource] = item.split('/')
       return { apiGroup, resource, ...(subresource && { subresource }), ...(namespace && { namespace }) }
     }),
   )
-  return targets.flatMap(target => verbs.map(verb => ({ user, verb, ...target })))
+  return requestTargets.flatMap(requestTarget => verbs.map(verb => ({ user, verb, ...requestTarget })))
 }
 
 /** With `acceptsAnyName`, a name also counts for "create". That is the problem of rbac/resource-names-nameless. */

@@ -37,9 +37,9 @@ export default defineRule<RbacContext>()({
   },
   check({ model, object, context }, { report }) {
     if (!isRoleModel(model)) return
-    const target = findAggregationTarget(model)
-    const urls = target && model.rules.find(({ nonResourceURLs }) => nonResourceURLs.length > 0)
-    if (urls) report('urls', atKey([...urls.path, 'nonResourceURLs']), { target }, { severity: 'information' })
+    const aggregationTarget = findAggregationTarget(model)
+    const urls = aggregationTarget && model.rules.find(({ nonResourceURLs }) => nonResourceURLs.length > 0)
+    if (urls) report('urls', atKey([...urls.path, 'nonResourceURLs']), { target: aggregationTarget }, { severity: 'information' })
     for (const [key, value] of model.metadata.labels) {
       if (!key.includes(MARK) || hasPlaceholder(key) || hasPlaceholder(value)) continue
       if (context.deployed?.().memo(aggregatedLabels).has(key)) continue

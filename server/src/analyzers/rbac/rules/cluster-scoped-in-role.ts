@@ -22,10 +22,10 @@ const inRole = defineCheck<RbacContext>()({
     granted: '"{item}" has no effect in a Role, because it is cluster-scoped. A ClusterRole in {source} also lists it.',
     namespaces: 'A Role covers only its own namespace. To {verbs} {item}, use a ClusterRole and a ClusterRoleBinding.',
   },
-  check(target, { report, memo }) {
+  check(context, { report, memo }) {
     // The model only guesses a kind that a template fills in.
-    if (target.object.kind !== 'Role') return
-    for (const roleRule of listResourceRules(target)) {
+    if (context.object.kind !== 'Role') return
+    for (const roleRule of listResourceRules(context)) {
       const { rule } = roleRule
       const listed = new Set(rule.resources)
       rule.resources.forEach((item, index) => {

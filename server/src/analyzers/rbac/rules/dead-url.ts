@@ -31,8 +31,8 @@ export default defineRule<RbacContext>()({
     objects: '"{url}" {matches} nothing: access to resources is granted by "resources", not by URL.',
     below: '"{url}" grants everything below {parent}, but not {parent} itself.',
   },
-  check(target, { report }) {
-    for (const { rule } of listUrlRules(target)) {
+  check(context, { report }) {
+    for (const { rule } of listUrlRules(context)) {
       const granted = new Set(rule.nonResourceURLs)
       rule.nonResourceURLs.forEach((url, index) => {
         if (hasPlaceholder(url)) return

@@ -31,8 +31,8 @@ export default defineRule<RbacContext>()({
     everybody:
       '"*" is not a wildcard here, so no user matches. To match every user, use the group system:authenticated.',
   },
-  check(target, { report }) {
-    for (const { rule } of listResourceRules(target)) {
+  check(context, { report }) {
+    for (const { rule } of listResourceRules(context)) {
       if (rule.resources.every(item => !hasLiteralNames(item))) continue
       rule.resourceNames.forEach((name, index) => {
         if (!name.includes('*') || hasPlaceholder(name)) return
@@ -43,7 +43,7 @@ export default defineRule<RbacContext>()({
         report(name === '*' ? 'every' : 'name', at, { name }, { severity, fixes })
       })
     }
-    for (const { name, path } of subjectsOf(target)) {
+    for (const { name, path } of subjectsOf(context)) {
       report(name === '*' ? 'everybody' : 'user', atValue([...path, 'name']), { name })
     }
   },

@@ -24,8 +24,8 @@ export default defineRule<RbacContext>()({
     subject: 'This namespace has no effect: a {kind} is not in a namespace.',
     object: 'kube-apiserver drops this namespace, because a {kind} is cluster-scoped: {effect}.',
   },
-  check(target, { report }) {
-    const { model } = target
+  check(context, { report }) {
+    const { model } = context
     const { kind, metadata } = model
     const remove = (path: (string | number)[]) => [
       { title: 'Remove the namespace', preferred: true, changes: [{ op: 'remove' as const, path }] },
@@ -41,7 +41,7 @@ export default defineRule<RbacContext>()({
       if (subject.kind === 'ServiceAccount' || subject.namespace === '' || hasPlaceholder(subject.namespace)) continue
       if (subject.kind !== 'User' && subject.kind !== 'Group') continue
       // The intended subject is a service account, which has a namespace: rbac/wrong-subject-kind reports it.
-      if (isBindingModel(model) && suggestAccount(target, model, subject)) continue
+      if (isBindingModel(model) && suggestAccount(context, model, subject)) continue
       const path = [...subject.path, 'namespace']
       report('subject', atEntry(path), { kind: subject.kind }, { fixes: remove(path) })
     }

@@ -41,8 +41,8 @@ export default defineRule<RbacContext>()({
       'With resourceNames, "create" works only for a server-side apply. A normal create has no object name and is denied.',
     rarely: 'With resourceNames, {verbs} is denied unless the request has the field selector metadata.name=NAME.',
   },
-  check(target, { report, memo }) {
-    for (const roleRule of listResourceRules(target).filter(isNamed)) {
+  check(context, { report, memo }) {
+    for (const roleRule of listResourceRules(context).filter(isNamed)) {
       const { rule, role } = roleRule
       const open = (verb: string) => rule.verbs.includes(verb) && !grantsEveryName(role, rule, verb)
       for (const verb of NEVER_NAMED.filter(open)) {

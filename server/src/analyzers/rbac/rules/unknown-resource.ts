@@ -76,9 +76,9 @@ const nearPlural = defineCheck<RbacContext>()({
   messages: {
     near: 'No CRD of group "{group}" in this repository has the plural "{name}". Did you mean "{suggestion}"?',
   },
-  check(target, { report }) {
-    const mistakes = findNearPlurals(target)
-    if (mistakes.length === 0 || !isInstalled(target)) return
+  check(context, { report }) {
+    const mistakes = findNearPlurals(context)
+    if (mistakes.length === 0 || !isInstalled(context)) return
     for (const { rule, index, item, to } of mistakes) {
       const data = { group: to.group, name: withoutSubresource(item), suggestion: to.resource }
       const fixes = correctItemFix(toEditableRuleList(rule, 'resources'), index, [to.resource])
@@ -100,8 +100,8 @@ const subresourceAsName = defineCheck<RbacContext>()({
   messages: {
     found: 'This covers only a pod named "{name}". For the subresource, add "pods/{name}" to "resources".',
   },
-  check(target, { report }) {
-    for (const { rule } of listResourceRules(target)) {
+  check(context, { report }) {
+    for (const { rule } of listResourceRules(context)) {
       const isOfPods = rule.resources.every(item => item === 'pods') && rule.apiGroups.includes('')
       if (!isOfPods) continue
       rule.resourceNames.forEach((name, index) => {
@@ -129,8 +129,8 @@ const tooManyPairs = defineCheck<RbacContext>()({
     skipped:
       'The entries of this rule are not checked: it has more than {most} pairs of an API group and a resource. Split it.',
   },
-  check(target, { report }) {
-    for (const { rule } of listUntemplatedRules(target).filter(({ rule }) => hasTooManyResourcePairs(rule)))
+  check(context, { report }) {
+    for (const { rule } of listUntemplatedRules(context).filter(({ rule }) => hasTooManyResourcePairs(rule)))
       report(
         'skipped',
         atKey([...rule.path, 'resources']),

@@ -23,10 +23,10 @@ const resourceVerb = defineCheck<RbacContext>()({
     misspelt: 'No request has the verb "{verb}", so it {matches} nothing. Did you mean {suggestion}?',
     unknown: 'No request has the verb "{verb}", so it {matches} nothing unless another program checks for it.',
   },
-  check(target, { report }) {
+  check(context, { report }) {
     // Verbs of its own on custom resources show that the role is for a program that checks such verbs.
-    const hasOwnVerbs = listResourceRules(target).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
-    for (const { rule, role } of listResourceRules(target)) {
+    const hasOwnVerbs = listResourceRules(context).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
+    for (const { rule, role } of listResourceRules(context)) {
       rule.verbs.forEach((verb, index) => {
         if (isKnownVerb(verb) || hasPlaceholder(verb)) return
         const fault = diagnoseVerbMistake(verb, 'resource', isKnownVerb)
@@ -69,8 +69,8 @@ const urlVerb = defineCheck<RbacContext>()({
     unclear:
       'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this {matches} nothing.',
   },
-  check(target, { report }) {
-    for (const { rule } of listUrlRules(target)) {
+  check(context, { report }) {
+    for (const { rule } of listUrlRules(context)) {
       const isDead = rule.verbs.every(verb => !isUrlVerb(verb) && !hasPlaceholder(verb))
       rule.verbs.forEach((verb, index) => {
         if (isUrlVerb(verb) || hasPlaceholder(verb)) return

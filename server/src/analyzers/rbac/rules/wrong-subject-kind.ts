@@ -19,8 +19,8 @@ const wrongKind = defineCheck<RbacContext>()({
     both: '"{name}" is a {other} elsewhere in {source}. A user and a group with the same name are unrelated.',
     named: 'This is not the service account "{name}" in {source}. To bind it, use kind: ServiceAccount.',
   },
-  check(target, { report }) {
-    const { model } = target
+  check(context, { report }) {
+    const { model } = context
     for (const subject of isBindingModel(model) ? model.subjects.filter(isCertainSubject) : []) {
       const { kind, name, path } = subject
       const at = atValue([...path, 'kind'])
@@ -33,7 +33,7 @@ const wrongKind = defineCheck<RbacContext>()({
         const fixes = [{ ...changeSubjectFix(subject, { kind: 'ServiceAccount', ...account }), preferred: false }]
         report('long', at, { account: `${account.namespace}/${account.name}` }, { severity: 'hint', fixes })
       } else if (isBindingModel(model) && (kind === 'User' || kind === 'Group')) {
-        const known = suggestAccount(target, model, subject)
+        const known = suggestAccount(context, model, subject)
         const isBound =
           known &&
           model.subjects.some(
@@ -44,7 +44,7 @@ const wrongKind = defineCheck<RbacContext>()({
           )
         if (isBound) continue
         if (known) report('named', at, { name }, aboutAccount(subject, known))
-        else if (isRarer(target, subject))
+        else if (isRarer(context, subject))
           report('both', at, { name, other: kind === 'User' ? 'group' : 'user' }, { severity: 'hint' })
       }
     }

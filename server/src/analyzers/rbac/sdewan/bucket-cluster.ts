@@ -32,14 +32,14 @@ export interface AnnotatedRole {
  * The objects in the same files; undefined if the object is checked alone. They are only read when they are needed,
  * because a check that did not need them is not repeated when they change.
  */
-export function createBucketCluster(target: RbacContext): BucketCluster | undefined {
-  const { deployed, bucketPermission } = target.context
+export function createBucketCluster(context: RbacContext): BucketCluster | undefined {
+  const { deployed, bucketPermission } = context.context
   if (!deployed) return undefined
   const { annotation } = resolveBucketNames(bucketPermission)
   const annotated = () => deployed().memo(annotatedRoles)(annotation)
   return {
     get index() {
-      return getDeployedRbacIndex(target.object, target.context)
+      return getDeployedRbacIndex(context.object, context.context)
     },
     get isUsed() {
       return annotated().isUsed

@@ -11,7 +11,7 @@ import { guardedResourcesOfRole } from './own-resources.ts'
 /** The input of the rules about label permissions. */
 export interface BucketContext {
   names: BucketNames
-  target: RbacContext
+  context: RbacContext
   /** The permission annotation, if it exists under its exact name. */
   annotation: Annotation | undefined
   /** The object, if it is a Role or ClusterRole. */
@@ -29,17 +29,17 @@ export interface ReviewedEntry extends EvaluatedKey {
 }
 
 /** Computed once for all rules of an object: `shared(bucketReview)`. */
-export function createBucketContext(target: RbacContext, _version?: Minor): BucketContext {
-  const names = resolveBucketNames(target.context.bucketPermission)
-  const annotation = readBucketAnnotation(target.object, names.annotation)
-  const role = isRoleModel(target.model) ? target.model : undefined
+export function createBucketContext(context: RbacContext, _version?: Minor): BucketContext {
+  const names = resolveBucketNames(context.context.bucketPermission)
+  const annotation = readBucketAnnotation(context.object, names.annotation)
+  const role = isRoleModel(context.model) ? context.model : undefined
   const isTold = annotation?.state === 'read' || annotation?.state === 'misshapen'
   const entries = isTold
     ? annotation.entries.filter(({ lost }) => !lost).map(entry => ({ entry, ...evaluateBucketKey(entry.key, names) }))
     : []
   return {
     names,
-    target,
+    context,
     annotation,
     role,
     entries,
@@ -55,9 +55,9 @@ export const bucketAnnotationOfRole = ({ role, annotation }: BucketContext): Ann
 /** Whether the role has the annotation, a similar one, or the guarded group. Otherwise nothing is reported. */
 export function hasLabelPermission({
   annotation,
-  target,
+  context,
   names,
-}: Pick<BucketContext, 'annotation' | 'target' | 'names'>): boolean {
+}: Pick<BucketContext, 'annotation' | 'context' | 'names'>): boolean {
   if (annotation) return true
-  return listScalarTexts(target.object.root).some(text => text.includes(names.group) || text.includes(names.annotation))
+  return listScalarTexts(context.object.root).some(text => text.includes(names.group) || text.includes(names.annotation))
 }

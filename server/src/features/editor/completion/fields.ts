@@ -25,17 +25,17 @@ export interface TargetMapping {
 export function fieldCompletions(
   cursor: Cursor,
   token: TypedWord,
-  target: TargetMapping,
+  parent: TargetMapping,
   style: AuthorStyle,
   options: FeatureOptions,
 ): Completion[] {
-  const { schema, mapping } = target
+  const { schema, mapping } = parent
   const there = new Set(mapping?.entries.map(({ key }) => keyName(key)).filter(key => !key.includes(MARK)))
   return Object.entries(schema.properties ?? {})
-    .filter(([name, { readOnly }]) => !readOnly && !there.has(name) && !isForeign(cursor, [...target.path, name]))
+    .filter(([name, { readOnly }]) => !readOnly && !there.has(name) && !isForeign(cursor, [...parent.path, name]))
     .flatMap(([name, field]) => {
       const label = cursor.lead.endsWith('- ') ? `- ${name}` : name
-      const texts = createFieldTexts(name, field, cursor, token, target, style)
+      const texts = createFieldTexts(name, field, cursor, token, parent, style)
       const item: Completion = {
         label,
         kind: 'field',
@@ -44,7 +44,7 @@ export function fieldCompletions(
           return formatSchemaDescription(field)
         },
         ...texts,
-        hasNext: () => !token.isKey && hasNext(cursor, [...cursor.object.path, ...target.path, name], field, options),
+        hasNext: () => !token.isKey && hasNext(cursor, [...cursor.object.path, ...parent.path, name], field, options),
       }
       // An empty selector selects everything, so it is as common as one with labels.
       const isSelector = field.properties?.matchLabels !== undefined && !token.isKey
@@ -79,10 +79,10 @@ function createFieldTexts(
   field: Schema,
   { lead, analyzer, object }: Cursor,
   token: TypedWord,
-  target: TargetMapping,
+  parent: TargetMapping,
   style: AuthorStyle,
 ): InsertedText {
-  const { mapping, path } = target
+  const { mapping, path } = parent
   const flow = mapping?.flow ?? false
   if (token.isKey) return { range: token.range, newText: lead + quoteForToken(name, token, 'plain', flow) }
   const key = token.quote !== undefined || (style.json && flow) ? `"${name}"` : name

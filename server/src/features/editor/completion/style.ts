@@ -113,10 +113,10 @@ function* visits(root: Node | undefined): Generator<Visit> {
 }
 
 function* visitsBelow({ node, path }: Visit): Generator<Visit> {
-  const target = node.type === 'alias' ? undefined : deref(node)
-  if (target?.type === 'mapping') {
-    for (const { key, value } of target.entries) yield { node: value, path: [...path, keyName(key)], holder: key }
-  } else if (target?.type === 'sequence') {
-    for (const [i, { value }] of target.items.entries()) yield { node: value, path: [...path, i], holder: undefined }
+  const resolved = node.type === 'alias' ? undefined : deref(node)
+  if (resolved?.type === 'mapping') {
+    for (const { key, value } of resolved.entries) yield { node: value, path: [...path, keyName(key)], holder: key }
+  } else if (resolved?.type === 'sequence') {
+    for (const [i, { value }] of resolved.items.entries()) yield { node: value, path: [...path, i], holder: undefined }
   }
 }

@@ -81,8 +81,8 @@ function withSuggestedNames({ suggestion }: Explanation): FollowUp[] {
 function asSender({ actingAs, verb, apiGroup, resource, subresource, namespace, name, path }: ApiRequest): FollowUp[] {
   if (!actingAs) return []
   const { name: user, groups = impliedGroups(user) } = actingAs
-  const target = resource ? { apiGroup, resource, subresource, namespace, name } : { path }
-  return [{ title: `Ask for ${user} as the sender`, request: formatRequestLine({ user, groups, verb, ...target }) }]
+  const requestTarget = resource ? { apiGroup, resource, subresource, namespace, name } : { path }
+  return [{ title: `Ask for ${user} as the sender`, request: formatRequestLine({ user, groups, verb, ...requestTarget }) }]
 }
 
 /** The request once for each label that can change the answer, unless it has labels. */

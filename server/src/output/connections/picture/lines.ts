@@ -29,15 +29,15 @@ function arriving(reach: Reach, actors: readonly DiagramNode[], to: DiagramNode)
   return sources.map(({ crowd, verdict }) => ({ from: crowd, to, verdict }))
 }
 
-/** Connections that rules of the source allow, and rules of targets outside the scope. */
+/** Connections that rules of the source allow, and rules of remaining outside the scope. */
 function leaving(reach: Reach, actors: readonly DiagramNode[], from: DiagramNode): DiagramEdge[] {
   const isDone = (actor: DiagramNode) => actor.inScope && isNodeIsolated(actor, 'ingress')
-  const targets = actors.filter(actor => !isDone(actor))
-  const others = targets.flatMap(actor => connectedPeer(actor, from, verdictBetweenNodes(reach, from, actor)))
+  const remaining = actors.filter(actor => !isDone(actor))
+  const others = remaining.flatMap(actor => connectedPeer(actor, from, verdictBetweenNodes(reach, from, actor)))
   const destinations = mergeConnectedNodes([...others, ...addresses(reach, from, 'to')], {
     everybody: 'anywhere',
     side: 'ingress',
-    partly: targets.length < actors.length,
+    partly: remaining.length < actors.length,
   })
   return destinations.map(({ crowd, verdict }) => ({ from, to: crowd, verdict }))
 }

@@ -51,8 +51,8 @@ export function buildReachPicture(reach: Reach, limits: PictureLimits = DISPLAY_
   const edges: PictureEdge[] = []
   for (const { from, to, verdict } of lines) {
     if (edges.length >= limits.edges) break
-    const [source, target] = [sheet.nodeOf(from, 'from'), sheet.nodeOf(to, 'to')]
-    if (source !== undefined && target !== undefined) edges.push({ from: source, to: target, verdict })
+    const [source, destination] = [sheet.nodeOf(from, 'from'), sheet.nodeOf(to, 'to')]
+    if (source !== undefined && destination !== undefined) edges.push({ from: source, to: destination, verdict })
   }
   const scopedActors = actors.filter(({ inScope }) => inScope)
   const drawn = scopedActors.filter(actor => sheet.nodeOf(actor, 'to') !== undefined)

@@ -11,16 +11,16 @@ export default defineCheck<PolicyContext>()({
     denied:
       'This rule also denies the cluster DNS, so {pods} cannot resolve names. Allow port 53 (UDP and TCP) in an earlier rule.',
   },
-  check(target, { report }) {
-    const checkedPolicy = findCheckedPolicy(target)
+  check(context, { report }) {
+    const checkedPolicy = findCheckedPolicy(context)
     if (!checkedPolicy?.policy.egress.some(({ action }) => action === 'Deny')) return
     // The Baseline tier is a default, which NetworkPolicies replace for the real pods.
-    const pods = samplePods(subjectAsPeer(checkedPolicy.policy), target).filter(
+    const pods = samplePods(subjectAsPeer(checkedPolicy.policy), context).filter(
       ({ workload }) => workload || checkedPolicy.tier === 'Admin',
     )
     for (const pod of pods) {
-      const { indexed, rule } = findDnsDenial(pod, target) ?? {}
-      if (indexed !== checkedPolicy || !rule || isDecidedElsewhere(pod, 'Egress', target)) continue
+      const { indexed, rule } = findDnsDenial(pod, context) ?? {}
+      if (indexed !== checkedPolicy || !rule || isDecidedElsewhere(pod, 'Egress', context)) continue
       const which = pod.workload ? `pods such as "${pod.workload.name}"` : 'the selected pods'
       return report('denied', atEntry(rule.path), { pods: which })
     }

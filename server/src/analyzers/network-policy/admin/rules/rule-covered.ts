@@ -27,11 +27,11 @@ export default defineRule<PolicyContext>()({
     good: adminPolicyExample('Ingress', [ACCEPT, DENY]),
   },
   messages: { covered: 'This rule is never reached: {by} matches all of its traffic first.' },
-  check(target, { report }) {
-    const checkedPolicy = findCheckedPolicy(target)
+  check(context, { report }) {
+    const checkedPolicy = findCheckedPolicy(context)
     if (!checkedPolicy) return
     const policies = [
-      ...target.index.ofOtherKinds.filter(otherPolicy => precedes(otherPolicy, checkedPolicy)),
+      ...context.index.ofOtherKinds.filter(otherPolicy => precedes(otherPolicy, checkedPolicy)),
       checkedPolicy,
     ]
     for (const rule of allPolicyRules(checkedPolicy.policy)) {

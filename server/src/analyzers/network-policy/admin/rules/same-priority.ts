@@ -41,17 +41,17 @@ export default defineRule<PolicyContext>()({
   messages: {
     tie: 'The network plugin can apply this rule or {rule} of {by} first, with different results. Change the priority {priority} of one policy.',
   },
-  check(target, { report }) {
-    const checkedPolicy = findCheckedPolicy(target)
+  check(context, { report }) {
+    const checkedPolicy = findCheckedPolicy(context)
     if (!checkedPolicy) return
     // Of two policies, the later one by name is reported.
-    const rivals = target.index.ofOtherKinds.filter(
+    const rivals = context.index.ofOtherKinds.filter(
       otherPolicy =>
         policyOrderInWords(otherPolicy) === policyOrderInWords(checkedPolicy) &&
         otherPolicy.title < checkedPolicy.title,
     )
     const ties =
-      rivals.length === 0 ? [] : DIRECTIONS.flatMap(direction => findTies(checkedPolicy, rivals, direction, target))
+      rivals.length === 0 ? [] : DIRECTIONS.flatMap(direction => findTies(checkedPolicy, rivals, direction, context))
     for (const [rule, rival] of new Map(ties)) {
       if (!rule || !rival.rule) continue
       const data = {
@@ -68,23 +68,23 @@ export default defineRule<PolicyContext>()({
 })
 
 /** The rules of `checkedPolicy` with a rival's, for the connections that depend on nothing but their order. */
-function findTies(checkedPolicy: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, target: PolicyContext) {
+function findTies(checkedPolicy: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, context: PolicyContext) {
   const isOnlyTied = (reason: Reason, truth = truthOfReason(reason)) =>
     !hasConditions(truth) || truth.every(({ on }) => on === policyOrderInWords(checkedPolicy))
-  const pods = new Set([checkedPolicy, ...rivals].flatMap(({ policy }) => samplePods(subjectAsPeer(policy), target)))
+  const pods = new Set([checkedPolicy, ...rivals].flatMap(({ policy }) => samplePods(subjectAsPeer(policy), context)))
   const policiesOf = (pod: PodEndpoint) =>
-    selectPoliciesOfOtherKinds(pod, direction, target).map(({ indexed }) => indexed)
+    selectPoliciesOfOtherKinds(pod, direction, context).map(({ indexed }) => indexed)
   // One pod represents those with the same policies of other kinds, because all pairs of 1,000 workloads take minutes.
   const samples = new Map(Array.from(pods, pod => [`${policiesOf(pod).map(({ title }) => title)}`, pod]))
   return [...samples.values()].flatMap(pod => {
     const tied = policiesOf(pod).filter(policy => policy === checkedPolicy || rivals.includes(policy))
-    if (tied.length < 2 || !tied.includes(checkedPolicy) || isDecidedElsewhere(pod, direction, target)) return []
+    if (tied.length < 2 || !tied.includes(checkedPolicy) || isDecidedElsewhere(pod, direction, context)) return []
     const peers = tied.flatMap(({ policy }) => rulesForDirection(policy, direction)).flatMap(rule => rule.peers)
     const ends = peers.flatMap(peer =>
-      peer.ipBlock ? boundsOfIpBlock(peer.ipBlock).map(sampleAddressEndpoint) : samplePods(peer, target),
+      peer.ipBlock ? boundsOfIpBlock(peer.ipBlock).map(sampleAddressEndpoint) : samplePods(peer, context),
     )
     const decisions = new Set(
-      Array.from(new Set(ends), peerEndpoint => decidePodTraffic(pod, direction, peerEndpoint, target)),
+      Array.from(new Set(ends), peerEndpoint => decidePodTraffic(pod, direction, peerEndpoint, context)),
     )
     return [...decisions].flatMap(uncertainPorts).flatMap(({ reasons }) => {
       const mine = reasons.find(({ indexed }) => indexed === checkedPolicy)

@@ -22,16 +22,16 @@ import {
 
 /** For each direction an allowed and a denied connection, as far as the policies of the selected pods decide. */
 export const listExampleConnections: Editing['examples'] = (object, context) => {
-  const target = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
-  if (target.policy.incomplete) return []
-  return DIRECTIONS.filter(direction => isolatesDirection(target.policy, direction)).flatMap(direction =>
-    examplesOf(direction, target),
+  const policyContext = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
+  if (policyContext.policy.incomplete) return []
+  return DIRECTIONS.filter(direction => isolatesDirection(policyContext.policy, direction)).flatMap(direction =>
+    examplesOf(direction, policyContext),
   )
 }
 
-function examplesOf(direction: Direction, target: PolicyContext): Required<Connection>[] {
-  const { policy, cluster, evaluator } = target
-  const known = selectedWorkloads(target).find(hasCertainName)
+function examplesOf(direction: Direction, context: PolicyContext): Required<Connection>[] {
+  const { policy, cluster, evaluator } = context
+  const known = selectedWorkloads(context).find(hasCertainName)
   const subjectEnd = known
     ? writableEndOfWorkload(known)
     : exampleEndOfSelector(policy.podSelector, namespaceOfPolicy(policy))
@@ -40,7 +40,7 @@ function examplesOf(direction: Direction, target: PolicyContext): Required<Conne
     denied?: Required<Connection>
     depends?: Required<Connection>
   } = {}
-  for (const connection of connectionsOf(direction, subjectEnd, target)) {
+  for (const connection of connectionsOf(direction, subjectEnd, context)) {
     if (!isBetweenTwo(connection)) continue
     const { from, to, connection: port } = resolveEndpoints(connection, cluster)
     examplesByVerdict[verdictAtPort(evaluator.side(sideOfDirection(direction), from, to), port)] ??= connection
@@ -54,17 +54,17 @@ function examplesOf(direction: Direction, target: PolicyContext): Required<Conne
 function* connectionsOf(
   direction: Direction,
   subjectEnd: WritableEnd,
-  target: PolicyContext,
+  context: PolicyContext,
 ): Generator<Required<Connection>> {
-  const rules = rulesForDirection(target.policy, direction)
+  const rules = rulesForDirection(context.policy, direction)
   const connection = (peerEnd: WritableEnd, rule: NetworkPolicyRule | undefined): Required<Connection> => {
     const [from, to] = direction === 'Ingress' ? [peerEnd, subjectEnd] : [subjectEnd, peerEnd]
     return { from: from.end, to: to.end, ...serviceOf(rule, to) }
   }
-  const unrelated = listUnrelatedEnds(target)
+  const unrelated = listUnrelatedEnds(context)
   for (const rule of rules) {
     const podsFirst = rule.peers.toSorted((a, b) => Number(!!a.ipBlock) - Number(!!b.ipBlock))
-    const others = rule.peers.length === 0 ? unrelated : podsFirst.flatMap(peer => exampleEndsOfPeer(peer, target))
+    const others = rule.peers.length === 0 ? unrelated : podsFirst.flatMap(peer => exampleEndsOfPeer(peer, context))
     for (const peerEnd of others) yield connection(peerEnd, rule)
   }
   for (const unrelatedEnd of unrelated) yield connection(unrelatedEnd, rules[0])

@@ -34,12 +34,12 @@ export function exampleEndOfSelector(selector: LabelSelector | undefined, namesp
 }
 
 /** An end that the peer matches. */
-export function exampleEndsOfPeer(peer: Peer, target: PolicyContext): WritableEnd[] {
+export function exampleEndsOfPeer(peer: Peer, context: PolicyContext): WritableEnd[] {
   if (peer.incomplete) return []
   if (peer.ipBlock) return addressIn(peer.ipBlock)
-  const picked = podsMatchingPeer(peer, target).filter(hasCertainName)
+  const picked = podsMatchingPeer(peer, context).filter(hasCertainName)
   if (picked[0]) return [writableEndOfWorkload(picked[0])]
-  const namespace = namespaceFor(peer.namespaceSelector, target)
+  const namespace = namespaceFor(peer.namespaceSelector, context)
   return namespace === undefined ? [] : [exampleEndOfSelector(peer.podSelector, namespace)]
 }
 

@@ -23,12 +23,12 @@ const USUAL: Readonly<Record<string, readonly [number: number, detail: string][]
 }
 
 /** Ports of the pods that the rule applies to, by number and by name. */
-export function suggestPolicyPorts(target: PolicyContext, path: Path): ValueSuggestion[] {
-  const rule = allPolicyRules(target.policy).find(candidateRule => isBelowPath(candidateRule.path, path))
+export function suggestPolicyPorts(context: PolicyContext, path: Path): ValueSuggestion[] {
+  const rule = allPolicyRules(context.policy).find(candidateRule => isBelowPath(candidateRule.path, path))
   const port = rule?.ports.find(policyPort => isBelowPath(policyPort.path, path))
   if (!rule || !port) return []
   const protocol = protocolOfPort(port)
-  const suggestions = containerPorts(rule, target, protocol)
+  const suggestions = containerPorts(rule, context, protocol)
   if (suggestions.length > 0) return suggestions
   return (USUAL[protocol] ?? []).map(([number, detail]) => ({ value: String(number), isNumber: true, detail }))
 }
@@ -41,9 +41,9 @@ interface PortUse {
   holders: Set<string>
 }
 
-function containerPorts(rule: NetworkPolicyRule, target: PolicyContext, protocol: string): ValueSuggestion[] {
+function containerPorts(rule: NetworkPolicyRule, context: PolicyContext, protocol: string): ValueSuggestion[] {
   const usesByPort = new Map<string, PortUse>()
-  for (const workload of destinationsOfRule(rule, target)) {
+  for (const workload of destinationsOfRule(rule, context)) {
     for (const port of workload.ports.filter(containerPort => containerPort.protocol === protocol)) {
       note(usesByPort, String(port.port), true, port.name, workloadTitle(workload))
       if (port.name !== '') note(usesByPort, port.name, false, String(port.port), workloadTitle(workload))

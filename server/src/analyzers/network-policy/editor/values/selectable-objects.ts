@@ -16,8 +16,8 @@ export interface LabeledObject {
 }
 
 /** Pods in the namespaces that the selector applies to, or namespaces. */
-export function listSelectableObjects(place: SelectorPlace, target: ClusterContext): LabeledObject[] {
-  return place.of === 'namespaces' ? namespaces(target) : pods(place, target)
+export function listSelectableObjects(place: SelectorPlace, context: ClusterContext): LabeledObject[] {
+  return place.of === 'namespaces' ? namespaces(context) : pods(place, context)
 }
 
 function namespaces({ cluster, lookup }: ClusterContext): LabeledObject[] {

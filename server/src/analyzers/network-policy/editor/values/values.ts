@@ -17,38 +17,38 @@ export const suggestNetworkPolicyValues: Editing['values'] = (object, { path }, 
   const relativePath = path.slice(object.path.length)
   const [first, second] = relativePath
   if (first !== 'spec' && !(first === 'metadata' && second === 'namespace')) return []
-  const target = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
-  if (first === 'metadata') return namespaceSuggestions(target)
-  if (relativePath.at(-1) === 'port' && relativePath.at(-3) === 'ports') return suggestPolicyPorts(target, path)
+  const policyContext = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
+  if (first === 'metadata') return namespaceSuggestions(policyContext)
+  if (relativePath.at(-1) === 'port' && relativePath.at(-3) === 'ports') return suggestPolicyPorts(policyContext, path)
   if (relativePath.at(-2) === 'ipBlock' && relativePath.at(-1) === 'cidr') return CIDRS
   if (relativePath.at(-3) === 'ipBlock' && relativePath.at(-2) === 'except')
     return exceptions(writtenTextAt(object, [...path.slice(0, -2), 'cidr']))
-  return suggestSelectorValues(object, path, findSelectorPlace(target.policy, path), target)
+  return suggestSelectorValues(object, path, findSelectorPlace(policyContext.policy, path), policyContext)
 }
 
 /** Suggested label keys for matchLabels. */
 export const suggestNetworkPolicyKeys: Editing['keys'] = (object, { path }, context) => {
-  const target = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
-  return suggestMatchLabelsKeys(findSelectorPlace(target.policy, path), target)
+  const policyContext = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
+  return suggestMatchLabelsKeys(findSelectorPlace(policyContext.policy, path), policyContext)
 }
 
 export function suggestMatchLabelsKeys(
   place: SelectorPlace | undefined,
-  target: ClusterContext | undefined,
+  context: ClusterContext | undefined,
 ): KeySuggestion[] {
   if (place?.rest.length !== 2 || place.rest[0] !== 'matchLabels') return []
-  return suggestExistingLabelKeys(target ? listSelectableObjects(place, target) : [], place.of)
+  return suggestExistingLabelKeys(context ? listSelectableObjects(place, context) : [], place.of)
 }
 
 export function suggestSelectorValues(
   object: KubernetesObject,
   path: Path,
   place: SelectorPlace | undefined,
-  target: ClusterContext | undefined,
+  context: ClusterContext | undefined,
 ): ValueSuggestion[] {
   if (!place) return []
   const [list, step, field] = place.rest
-  const carriers = target ? listSelectableObjects(place, target) : []
+  const carriers = context ? listSelectableObjects(place, context) : []
   if (list === 'matchLabels' && typeof step === 'string') return suggestExistingLabelValues(carriers, step)
   if (list !== 'matchExpressions') return []
   if (field === 'key') {

@@ -51,12 +51,12 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
   }
 }
 
-export const peerTargetInWords = (target: PeerTarget): string =>
-  target.type === 'nodes'
+export const peerTargetInWords = (peerTarget: PeerTarget): string =>
+  peerTarget.type === 'nodes'
     ? 'its set of nodes'
-    : target.type === 'entity'
-      ? `the entity ${quoteIfNeeded(target.name)}`
-      : `the name ${quoteIfNeeded(target.written)}`
+    : peerTarget.type === 'entity'
+      ? `the entity ${quoteIfNeeded(peerTarget.name)}`
+      : `the name ${quoteIfNeeded(peerTarget.written)}`
 
 /** Words what the namespace of an end has instead of a label. If no file has the namespace, that is only assumed. */
 export function unmetByNamespaceInWords(unmet: FailedRequirement, end: Endpoint): string {

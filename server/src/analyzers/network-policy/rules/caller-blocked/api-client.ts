@@ -28,10 +28,10 @@ export default defineCheck<PolicyContext>()({
       'The pods of {workloads} cannot reach kube-apiserver, which they need for leader election. Add an egress rule for it.',
     role: 'The pods of {workloads} cannot reach kube-apiserver, although their service account has a role. Add an egress rule if they call it.',
   },
-  check(target, { report }) {
-    const blocked = candidatesOf(target).flatMap(workload => {
-      const blamed = mayNeedApiServer(workload, target) ? findBlamedPolicy(workload, target) : undefined
-      return blamed && !isOtherPolicy(target, blamed) ? { workload, blamed } : []
+  check(context, { report }) {
+    const blocked = candidatesOf(context).flatMap(workload => {
+      const blamed = mayNeedApiServer(workload, context) ? findBlamedPolicy(workload, context) : undefined
+      return blamed && !isOtherPolicy(context, blamed) ? { workload, blamed } : []
     })
     for (const [blamed, group] of groupBy(blocked, ({ blamed }) => blamed)) {
       const electing = group.filter(({ workload }) => electsLeader(workload))
@@ -40,7 +40,7 @@ export default defineCheck<PolicyContext>()({
       const data = { workloads: joinShortList(names, 'and') }
       report(isCertain ? 'election' : 'role', egressPlace(blamed.policy), data, {
         severity: isCertain ? 'warning' : 'information',
-        fixes: [allowApiServerFix(blamed, target)],
+        fixes: [allowApiServerFix(blamed, context)],
       })
     }
   },
@@ -57,32 +57,32 @@ function electsLeader(workload: Workload): boolean {
 }
 
 /** The workloads that the policy may isolate for egress. */
-function candidatesOf(target: PolicyContext): readonly Workload[] {
-  const { object, policy, cluster } = target
-  if (policyApiOf(object) === 'kubernetes') return isolatesDirection(policy, 'Egress') ? selectedWorkloads(target) : []
+function candidatesOf(context: PolicyContext): readonly Workload[] {
+  const { object, policy, cluster } = context
+  if (policyApiOf(object) === 'kubernetes') return isolatesDirection(policy, 'Egress') ? selectedWorkloads(context) : []
   return isNamespaced(object) ? cluster.workloadsIn(namespaceOfPolicy(policy)) : cluster.workloads
 }
 
 /** Of the policies that cut the pods off from kube-apiserver, the one that should get the rule. */
-function findBlamedPolicy(workload: Workload, target: PolicyContext): IndexedPolicy | undefined {
+function findBlamedPolicy(workload: Workload, context: PolicyContext): IndexedPolicy | undefined {
   if (workload.incomplete || workload.hostNetwork || !isFinalObject(workload.object)) return undefined
-  const pod = runningPodOfWorkload(workload, target)
-  if (!isCutOffFromApiServer(pod, target) || isDeniedByRule(pod, target)) return undefined
-  const policies = target.evaluator
+  const pod = runningPodOfWorkload(workload, context)
+  if (!isCutOffFromApiServer(pod, context) || isDeniedByRule(pod, context)) return undefined
+  const policies = context.evaluator
     .policies('egress', pod)
     .flatMap(({ indexed, selects, isolates }) => (isolates && selects === true ? indexed : []))
   if (policies.some(({ object }) => !isFinalObject(object))) return undefined
-  if (policies.some(({ policy }) => hasRuleForApiServer(policy, target))) return undefined
-  return policies.filter(indexed => isWrittenForWorkload(indexed, workload, target.areTogether)).sort(bySpecificity)[0]
+  if (policies.some(({ policy }) => hasRuleForApiServer(policy, context))) return undefined
+  return policies.filter(indexed => isWrittenForWorkload(indexed, workload, context.areTogether)).sort(bySpecificity)[0]
 }
 
 /** Some network plugins match kube-apiserver by the labels of its pods. Another check reports the peers that are certainly wrong. */
-const hasRuleForApiServer = (policy: NetworkPolicy, target: PolicyContext): boolean =>
-  !policy.extension && (policy.egress.some(listsApiServerPort) || findApiServerAttempts(policy, target).length > 0)
+const hasRuleForApiServer = (policy: NetworkPolicy, context: PolicyContext): boolean =>
+  !policy.extension && (policy.egress.some(listsApiServerPort) || findApiServerAttempts(policy, context).length > 0)
 
 /** A rule that denies it shows that this is intended, and no further rule could allow it. */
-const isDeniedByRule = (pod: PodEndpoint, target: PolicyContext): boolean =>
-  apiServerPorts(target.cluster).every(({ port }) => mayDenyTcpPort(pod, 'Egress', API_SERVER, port, target))
+const isDeniedByRule = (pod: PodEndpoint, context: PolicyContext): boolean =>
+  apiServerPorts(context.cluster).every(({ port }) => mayDenyTcpPort(pod, 'Egress', API_SERVER, port, context))
 
 /** The order does not depend on that of the files. */
 const bySpecificity = (a: IndexedPolicy, b: IndexedPolicy): number =>

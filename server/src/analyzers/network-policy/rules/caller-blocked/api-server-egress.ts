@@ -26,15 +26,15 @@ import type { PolicyContext } from '../../policy-context.ts'
 import { podsMatchingPeer } from '../../selected-pods.ts'
 
 /** Whether the pod certainly cannot reach kube-apiserver, on whichever port that listens. */
-export function isCutOffFromApiServer(pod: PodEndpoint, target: PolicyContext): boolean {
-  const { cluster, evaluator } = target
+export function isCutOffFromApiServer(pod: PodEndpoint, context: PolicyContext): boolean {
+  const { cluster, evaluator } = context
   if (pod.hostNetwork || mayBeInGap(cluster, NETWORK_POLICY_KINDS, pod.namespace)) return false
   const decision = evaluator.side('egress', pod, API_SERVER)
   if (possibleApiServerPorts(cluster).some(port => verdictAtPort(decision, port) !== 'denied')) return false
   // Unlike the evaluator, this also finds the policies without a namespace, which may be applied to the pod's.
-  const policies = findIsolatingPolicies(pod, 'Egress', target)
+  const policies = findIsolatingPolicies(pod, 'Egress', context)
   const mayAllow = (rule: NetworkPolicyRule) => matchPeers(rule, API_SERVER, pod) !== false
-  return policies?.every(({ policy }) => !rulesWithApiPort(policy, target).some(mayAllow)) ?? false
+  return policies?.every(({ policy }) => !rulesWithApiPort(policy, context).some(mayAllow)) ?? false
 }
 
 const rulesWithApiPort = ({ egress }: NetworkPolicy, { cluster }: PolicyContext): NetworkPolicyRule[] =>
@@ -47,10 +47,10 @@ interface Attempt {
   isCertain: boolean
 }
 
-export const findApiServerAttempts = (policy: NetworkPolicy, target: PolicyContext): Attempt[] =>
-  rulesWithApiPort(policy, target).flatMap(rule => rule.peers.flatMap(peer => asAttempt(peer, rule, target) ?? []))
+export const findApiServerAttempts = (policy: NetworkPolicy, context: PolicyContext): Attempt[] =>
+  rulesWithApiPort(policy, context).flatMap(rule => rule.peers.flatMap(peer => asAttempt(peer, rule, context) ?? []))
 
-function asAttempt(peer: Peer, rule: NetworkPolicyRule, target: PolicyContext): Attempt | undefined {
+function asAttempt(peer: Peer, rule: NetworkPolicyRule, context: PolicyContext): Attempt | undefined {
   const { ipBlock, namespaceSelector, podSelector } = peer
   if (ipBlock) return isOnlyApiServiceIp(ipBlock) ? { peer, isCertain: true } : undefined
   if (!namespaceSelector) return undefined
@@ -58,7 +58,7 @@ function asAttempt(peer: Peer, rule: NetworkPolicyRule, target: PolicyContext): 
     return undefined
   if (podSelector && !selectsAll(podSelector)) {
     // If the files have these pods, another rule reports that they use hostNetwork.
-    const isMeant = hasValue(podSelector, API_SERVER.title, 'apiserver') && podsMatchingPeer(peer, target).length === 0
+    const isMeant = hasValue(podSelector, API_SERVER.title, 'apiserver') && podsMatchingPeer(peer, context).length === 0
     return isMeant ? { peer, isCertain: true } : undefined
   }
   if (listsApiServerPort(rule)) return { peer, isCertain: true }

@@ -13,18 +13,18 @@ export default defineCheck<PolicyContext>()({
     selector: 'This does not allow kube-apiserver: selectors only match the pod network. {advice}.',
     address: 'Most network plugins never match the cluster IP of kube-apiserver. {advice}.',
   },
-  check(target, { report }) {
-    const { policy, object, cluster, index } = target
+  check(context, { report }) {
+    const { policy, object, cluster, index } = context
     if (policy.incomplete || !isolatesDirection(policy, 'Egress')) return
     // If the files have the Service, another rule reports its cluster IP.
-    const attempts = findApiServerAttempts(policy, target).filter(
+    const attempts = findApiServerAttempts(policy, context).filter(
       ({ peer }) => !peer.ipBlock || !cluster.memo(findApiService),
     )
     const attempt = attempts.find(({ isCertain }) => isCertain) ?? attempts[0]
     if (!attempt) return
     const { peer, isCertain } = attempt
-    const blockedPod = selectedPods(target).find(
-      pod => (isCertain || (pod.workload && isApiClient(pod.workload, cluster))) && isCutOffFromApiServer(pod, target),
+    const blockedPod = selectedPods(context).find(
+      pod => (isCertain || (pod.workload && isApiClient(pod.workload, cluster))) && isCutOffFromApiServer(pod, context),
     )
     if (!blockedPod) return
     const advice = index.isCilium
@@ -34,7 +34,7 @@ export default defineCheck<PolicyContext>()({
       peer.ipBlock ? 'address' : 'selector',
       atEntry(peer.path),
       { advice },
-      { severity: isCertain ? 'warning' : 'information', fixes: [allowApiServerFix({ policy, object }, target)] },
+      { severity: isCertain ? 'warning' : 'information', fixes: [allowApiServerFix({ policy, object }, context)] },
     )
   },
 })

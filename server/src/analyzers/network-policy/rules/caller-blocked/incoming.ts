@@ -19,8 +19,8 @@ export default defineCheck<PolicyContext>()({
       '{kind} "{name}" fails unless kube-apiserver connects through a pod: selectors do not match its node. {advice} on {ports}.',
     inside: '{kind} "{name}" only works if {caller} runs in this namespace: no rule allows other sources on {ports}.',
   },
-  check(target, { report }) {
-    for (const blocked of target.blockedRoutes(target, namespaceOfPolicy(target.policy))) {
+  check(context, { report }) {
+    for (const blocked of context.blockedRoutes(context, namespaceOfPolicy(context.policy))) {
       const { route, backend, pod, isOpenInside, isPartlyOpen } = blocked
       const { caller, kind, name, object } = route
       const data = {
@@ -29,19 +29,19 @@ export default defineCheck<PolicyContext>()({
         pod: pod.name,
         service: backend.service,
         ports: formatBlockedPorts(blocked),
-        advice: target.index.isCilium ? allowEntityAdvice(`the entity ${API_SERVER_ENTITY}`) : 'Allow its addresses',
+        advice: context.index.isCilium ? allowEntityAdvice(`the entity ${API_SERVER_ENTITY}`) : 'Allow its addresses',
         caller: caller === 'prometheus' ? 'Prometheus' : 'its controller',
       }
       const message =
         caller === 'controller' ? `This sends requests to Service "${backend.service}".` : 'This needs the connection.'
       const mayWork = isOpenInside
-        ? caller !== 'controller' || hasEntrance(target.cluster, pod.namespace)
+        ? caller !== 'controller' || hasEntrance(context.cluster, pod.namespace)
         : caller === 'outside' && isPartlyOpen
       const inside = caller === 'apiServer' ? 'relayed' : 'inside'
-      report(isOpenInside ? inside : caller, missingIngressPlace(target), data, {
+      report(isOpenInside ? inside : caller, missingIngressPlace(context), data, {
         ...(mayWork && { severity: 'information' }),
         related: [{ object, at: atEntry(backend.path), message }],
-        fixes: allowCallerFixes(blocked, target),
+        fixes: allowCallerFixes(blocked, context),
       })
     }
   },

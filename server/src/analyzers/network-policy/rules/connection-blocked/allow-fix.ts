@@ -14,14 +14,14 @@ import { type BlockedConnection, type Denial, toCautiousEndpoint } from './denia
  * Plans the fix for a connection that is reported for `denial`. If the other end also denies it and cannot be changed from
  * here, the title says so. It is not preferred: the author of the policy decides what it allows.
  */
-export function planAllowFixes(connection: BlockedConnection, denial: Denial, target: PolicyContext): FixPlan[] {
+export function planAllowFixes(connection: BlockedConnection, denial: Denial, context: PolicyContext): FixPlan[] {
   const { from, to, port, denials } = connection
   if (from.labels.size === 0 || to.labels.size === 0) return []
-  const editsOfAllEnds = denials.flatMap(({ side }) => findSideEdit(connection, side, target) ?? [])
+  const editsOfAllEnds = denials.flatMap(({ side }) => findSideEdit(connection, side, context) ?? [])
   const isComplete = denials.length === 1 || from.namespace === to.namespace
-  const edits = isComplete ? editsOfAllEnds : [findSideEdit(connection, denial.side, target) ?? []].flat()
-  const ends = { from: toCautiousEndpoint(from, target), to: toCautiousEndpoint(to, target), ports: [port] }
-  const newPolicies = listNewPolicies(edits).map(newPolicy => placeLikePolicy(newPolicy, target))
+  const edits = isComplete ? editsOfAllEnds : [findSideEdit(connection, denial.side, context) ?? []].flat()
+  const ends = { from: toCautiousEndpoint(from, context), to: toCautiousEndpoint(to, context), ports: [port] }
+  const newPolicies = listNewPolicies(edits).map(newPolicy => placeLikePolicy(newPolicy, context))
   return [
     {
       title: `${formatRemedyTitle(ends, edits)}${isComplete ? '' : ` (only ${denial.side})`}`,
@@ -32,13 +32,13 @@ export function planAllowFixes(connection: BlockedConnection, denial: Denial, ta
 }
 
 /** Finds the shortest edit for one end that opens nothing else, and changes no other object than the checked policy. */
-function findSideEdit(connection: BlockedConnection, side: TrafficSide, target: PolicyContext): SideEdit | undefined {
-  const subject = toCautiousEndpoint(connection[ENDS[side].subject], target)
-  const peer = toCautiousEndpoint(connection[ENDS[side].peer], target)
+function findSideEdit(connection: BlockedConnection, side: TrafficSide, context: PolicyContext): SideEdit | undefined {
+  const subject = toCautiousEndpoint(connection[ENDS[side].subject], context)
+  const peer = toCautiousEndpoint(connection[ENDS[side].peer], context)
   const ports = [connection.port]
   const denying = { side, subject, peer, ports, denials: [], isPeerNamespaceGiven: true, mayBeApart: false }
-  return listSideEdits(denying, target).find(
-    ({ edit, reusesPeer }) => !reusesPeer && ('values' in edit || isSameObject(edit.object, target.object)),
+  return listSideEdits(denying, context).find(
+    ({ edit, reusesPeer }) => !reusesPeer && ('values' in edit || isSameObject(edit.object, context.object)),
   )
 }
 

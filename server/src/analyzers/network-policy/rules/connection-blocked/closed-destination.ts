@@ -34,16 +34,16 @@ export default defineCheck<PolicyContext>()({
     closed:
       'The pods of {destination} admit no one, although policy "{policy}" allows egress to them. Allow ingress from {client} on {port}.',
   },
-  check(target, { report }) {
-    if (target.policy.ingress.length > 0 || !isolatesDirection(target.policy, 'Ingress')) return
-    const refusedConnections = selectedWorkloads(target)
-      .filter(workload => isClosedByPolicy(workload, target))
-      .flatMap(workload => listNamingRules(workload, target))
-      .flatMap(namingRule => findRefusedConnection(namingRule, target) ?? [])
+  check(context, { report }) {
+    if (context.policy.ingress.length > 0 || !isolatesDirection(context.policy, 'Ingress')) return
+    const refusedConnections = selectedWorkloads(context)
+      .filter(workload => isClosedByPolicy(workload, context))
+      .flatMap(workload => listNamingRules(workload, context))
+      .flatMap(namingRule => findRefusedConnection(namingRule, context) ?? [])
     for (const connections of groupBy(refusedConnections, ({ service }) => service).values()) {
       const [connection] = connections
       const [denial] = connection?.denials ?? []
-      if (!connection || !denial || hasBlockedCall(connection.service, target)) continue
+      if (!connection || !denial || hasBlockedCall(connection.service, context)) continue
       const { from, to, port, indexed } = connection
       const data = {
         destination: quoteIfNeeded(to.name),
@@ -56,63 +56,63 @@ export default defineCheck<PolicyContext>()({
         at: atEntry(peer.path),
         message: 'This allows egress to the pods.',
       }))
-      report('closed', missingRulePlace(denial), data, { related, fixes: planAllowFixes(connection, denial, target) })
+      report('closed', missingRulePlace(denial), data, { related, fixes: planAllowFixes(connection, denial, context) })
     }
   },
 })
 
 /** Whether no policy that selects a workload has an ingress rule, and the checked one is the one to blame. */
-function isClosedByPolicy(workload: Workload, target: PolicyContext): boolean {
-  const policies = target.evaluator.policies('ingress', toCautiousEndpoint(workload, target))
+function isClosedByPolicy(workload: Workload, context: PolicyContext): boolean {
+  const policies = context.evaluator.policies('ingress', toCautiousEndpoint(workload, context))
   if (policies.some(({ indexed }) => indexed.policy.ingress.length > 0)) return false
-  const isolation = findIsolation(workload, 'ingress', target)
-  return isolation !== undefined && !isOtherPolicy(target, isolation.blamed)
+  const isolation = findIsolation(workload, 'ingress', context)
+  return isolation !== undefined && !isOtherPolicy(context, isolation.blamed)
 }
 
 /** Whether the other check already reports that a Service denies a client. */
-const hasBlockedCall = (service: Service, target: PolicyContext): boolean =>
-  listBlockedCallsByCause(target).some(calls => calls.some(({ call }) => call.service === service))
+const hasBlockedCall = (service: Service, context: PolicyContext): boolean =>
+  listBlockedCallsByCause(context).some(calls => calls.some(({ call }) => call.service === service))
 
 /** All policies of a cluster have the same evaluator. */
 const namingRulesByEvaluator = new WeakMap<Evaluator, Map<Workload, NamingRule[]>>()
 
 /** Lists the egress rules in policies for specific pods that name a workload. */
-function listNamingRules(workload: Workload, target: PolicyContext): readonly NamingRule[] {
-  const rulesByWorkload = namingRulesByEvaluator.get(target.evaluator) ?? indexNamingRules(target)
-  namingRulesByEvaluator.set(target.evaluator, rulesByWorkload)
+function listNamingRules(workload: Workload, context: PolicyContext): readonly NamingRule[] {
+  const rulesByWorkload = namingRulesByEvaluator.get(context.evaluator) ?? indexNamingRules(context)
+  namingRulesByEvaluator.set(context.evaluator, rulesByWorkload)
   return rulesByWorkload.get(workload) ?? []
 }
 
-function indexNamingRules(target: PolicyContext): Map<Workload, NamingRule[]> {
-  const namingRules = target.lookup.namespaces
-    .flatMap(namespace => target.index.inNamespace(namespace))
+function indexNamingRules(context: PolicyContext): Map<Workload, NamingRule[]> {
+  const namingRules = context.lookup.namespaces
+    .flatMap(namespace => context.index.inNamespace(namespace))
     .filter(({ policy, object }) => !policy.incomplete && isFinalObject(object))
     .filter(({ policy }) => isolatesDirection(policy, 'Egress') && !selectsAll(policy.podSelector))
     .sort((a, b) => a.title.localeCompare(b.title, 'en'))
     .flatMap(indexed => indexed.policy.egress.flatMap(rule => rule.peers.map(peer => ({ indexed, rule, peer }))))
     .filter(({ peer: { podSelector } }) => podSelector && !selectsAll(podSelector))
-    .flatMap(naming => podsMatchingPeer(naming.peer, focusOn(naming.indexed, target)).map(to => ({ ...naming, to })))
+    .flatMap(naming => podsMatchingPeer(naming.peer, focusOn(naming.indexed, context)).map(to => ({ ...naming, to })))
   return groupBy(namingRules, ({ to }) => to)
 }
 
-const focusOn = ({ policy, object }: IndexedPolicy, target: PolicyContext): PolicyContext => ({
-  ...target,
+const focusOn = ({ policy, object }: IndexedPolicy, context: PolicyContext): PolicyContext => ({
+  ...context,
   policy,
   object,
 })
 
 /** Finds a connection that a rule allows to closed pods, if they have a Service and its port, and no part of the rule works. */
-function findRefusedConnection(namingRule: NamingRule, target: PolicyContext): RefusedConnection | undefined {
+function findRefusedConnection(namingRule: NamingRule, context: PolicyContext): RefusedConnection | undefined {
   const { indexed, to } = namingRule
-  const from = selectedWorkloads(focusOn(indexed, target)).find(workload => workload !== to)
-  const services = target.lookup
+  const from = selectedWorkloads(focusOn(indexed, context)).find(workload => workload !== to)
+  const services = context.lookup
     .services(to.namespace, to.labels)
-    .filter(service => listServiceWorkloads(service, target.cluster).includes(to))
+    .filter(service => listServiceWorkloads(service, context.cluster).includes(to))
   const [service] = services
-  const port = findPortOfRule(namingRule, services, target)
-  if (!from || !service || !port || mayPartlyWork(namingRule, from, target)) return undefined
+  const port = findPortOfRule(namingRule, services, context)
+  if (!from || !service || !port || mayPartlyWork(namingRule, from, context)) return undefined
   const connection = { ...namingRule, from, service, port }
-  const denials = findDenials(connection, target)
+  const denials = findDenials(connection, context)
   return denials[0]?.side === 'ingress' ? { ...connection, denials } : undefined
 }
 
@@ -120,21 +120,21 @@ function findRefusedConnection(namingRule: NamingRule, target: PolicyContext): R
 function findPortOfRule(
   { rule, to }: NamingRule,
   services: readonly Service[],
-  target: PolicyContext,
+  context: PolicyContext,
 ): NeededPort | undefined {
   const targetPorts = services
     .flatMap(({ ports }) => ports)
     .map(servicePort => ({ protocol: servicePort.protocol, port: targetPortNumber(servicePort, to) ?? 0 }))
   const allowedPort = [...targetPorts, ...to.ports].find(({ protocol, port }) =>
-    opensPort(rule, protocol, port, toCautiousEndpoint(to, target)),
+    opensPort(rule, protocol, port, toCautiousEndpoint(to, context)),
   )
   return allowedPort && ({ protocol: allowedPort.protocol, port: allowedPort.port } as NeededPort)
 }
 
 /** Whether the rule also has an address range, or pods that the client may reach. */
-function mayPartlyWork({ indexed, rule }: NamingRule, from: Workload, target: PolicyContext): boolean {
-  const source = toCautiousEndpoint(from, target)
+function mayPartlyWork({ indexed, rule }: NamingRule, from: Workload, context: PolicyContext): boolean {
+  const source = toCautiousEndpoint(from, context)
   const mayBeReached = (to: Workload) =>
-    target.evaluator.connection(source, toCautiousEndpoint(to, target)).mayAllow.length > 0
-  return rule.peers.some(peer => peer.ipBlock || podsMatchingPeer(peer, focusOn(indexed, target)).some(mayBeReached))
+    context.evaluator.connection(source, toCautiousEndpoint(to, context)).mayAllow.length > 0
+  return rule.peers.some(peer => peer.ipBlock || podsMatchingPeer(peer, focusOn(indexed, context)).some(mayBeReached))
 }

@@ -15,10 +15,10 @@ export default defineCheck<PolicyContext>()({
     several:
       'The pods of {client} cannot reach Service "{service}", the address in {setting}. Allow {sides} on {port} (1 of {count} blocked connections).',
   },
-  check(target, { report }) {
-    for (const calls of listBlockedCallsByCause(target)) {
+  check(context, { report }) {
+    for (const calls of listBlockedCallsByCause(context)) {
       const [first] = calls
-      if (!first || isOtherPolicy(target, first.denial.blamed) || isLeftToChartUser(first.denial, target)) continue
+      if (!first || isOtherPolicy(context, first.denial.blamed) || isLeftToChartUser(first.denial, context)) continue
       const { from, service, setting, port, denials } = first.call
       const data = {
         client: quoteIfNeeded(from.name),
@@ -29,10 +29,10 @@ export default defineCheck<PolicyContext>()({
         count: calls.length,
       }
       const fixes = calls
-        .filter(({ denial }) => !isOtherPolicy(target, denial.blamed))
+        .filter(({ denial }) => !isOtherPolicy(context, denial.blamed))
         .slice(0, DISPLAY_LIMITS.names)
-        .flatMap(({ call, denial }) => planAllowFixes(call, denial, target))
-      const related = [...calls.map(linkToSetting), ...linkToOtherPolicies(calls, target)]
+        .flatMap(({ call, denial }) => planAllowFixes(call, denial, context))
+      const related = [...calls.map(linkToSetting), ...linkToOtherPolicies(calls, context)]
       report(calls.length > 1 ? 'several' : 'single', missingRulePlace(first.denial), data, { related, fixes })
     }
   },
@@ -49,8 +49,8 @@ const linkToSetting = ({ call: { from, service, setting } }: CausedCall): Relate
 })
 
 /** Links to the policies that also need a rule: those of the other end, and of further destinations. */
-function linkToOtherPolicies(calls: readonly CausedCall[], target: PolicyContext): RelatedPath[] {
-  const denials = calls.flatMap(({ call }) => call.denials).filter(({ blamed }) => isOtherPolicy(target, blamed))
+function linkToOtherPolicies(calls: readonly CausedCall[], context: PolicyContext): RelatedPath[] {
+  const denials = calls.flatMap(({ call }) => call.denials).filter(({ blamed }) => isOtherPolicy(context, blamed))
   return Array.from(new Map(denials.map(denial => [denial.blamed, denial])).values(), denial => ({
     object: denial.blamed.object,
     at: missingRulePlace(denial),

@@ -18,27 +18,27 @@ export default defineCheck<PolicyContext>()({
     some: 'Some selected pods, such as "{pod}", cannot resolve DNS names: no egress rule allows them to reach the cluster DNS.',
     tcp: 'The selected pods cannot resolve DNS names: DNS uses UDP, and port 53 without "protocol: UDP" is TCP only.',
   },
-  check(target, { report }) {
-    const { policy, hasDeployed } = target
+  check(context, { report }) {
+    const { policy, hasDeployed } = context
     if (policy.incomplete || policy.egress.length === 0 || !isolatesDirection(policy, 'Egress')) return
-    if (canReachDns(target, 'UDP')) return
+    if (canReachDns(context, 'UDP')) return
     const overTcp = policy.egress.find(rule => rule.ports.some(port => isDnsPort(port, 'TCP')))
-    if (!overTcp && isReportedElsewhere(target)) return
-    const pods = selectedPods(target)
-    const blocked = pods.filter(pod => !mayReachDns(pod, 'UDP', target))
+    if (!overTcp && isReportedElsewhere(context)) return
+    const pods = selectedPods(context)
+    const blocked = pods.filter(pod => !mayReachDns(pod, 'UDP', context))
     const pod = !overTcp && blocked.length < pods.length ? blocked[0]?.workload?.name : undefined
     // If most pods get DNS from other policies, the rest may not need it.
     const isWarning =
       blocked.length * 2 >= pods.length &&
       hasDeployed &&
-      (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(target) && !isOnlyForApi(target)))
+      (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(context) && !isOnlyForApi(context)))
     report(
       overTcp ? 'tcp' : pod === undefined ? 'blocked' : 'some',
       atKey(sectionPath(policy, 'Egress')),
       { pod: pod ?? '' },
       {
         ...(!isWarning && { severity: 'information' }),
-        fixes: [overTcp ? addUdp(overTcp) : allowDnsFix(policy, target.object)],
+        fixes: [overTcp ? addUdp(overTcp) : allowDnsFix(policy, context.object)],
       },
     )
   },
@@ -65,12 +65,12 @@ function isShown({ policy, cluster, lookup }: PolicyContext): boolean {
 }
 
 /** For a controller, a rule for port 443 alone is usually meant for kube-apiserver. */
-function isOnlyForApi(target: PolicyContext): boolean {
+function isOnlyForApi(context: PolicyContext): boolean {
   const isHttps = ({ peers, ports }: NetworkPolicyRule) =>
     peers.length === 0 && ports.length === 1 && ports[0]?.port === 443
   return (
-    target.policy.egress.filter(needsNames).every(isHttps) &&
-    selectedPods(target).every(({ workload }) => workload && isApiClient(workload, target.cluster))
+    context.policy.egress.filter(needsNames).every(isHttps) &&
+    selectedPods(context).every(({ workload }) => workload && isApiClient(workload, context.cluster))
   )
 }
 

@@ -13,21 +13,21 @@ export default defineCheck<PolicyContext>()({
   messages: {
     all: 'This blocks all egress from the selected pods, including DNS, unless another policy allows it.',
   },
-  check(target, { report }) {
-    const { policy } = target
+  check(context, { report }) {
+    const { policy } = context
     const at = policy.policyTypes.indexOf('Egress')
     if (policy.incomplete || at < 0 || policy.policyTypes.some(hasPlaceholder)) return
     if ((selectsAll(policy.podSelector) || isolatesDirection(policy, 'Ingress')) && policy.ingress.length === 0) return
-    if (policy.egress.length > 0 || !isolatesDirection(policy, 'Egress') || canReachDns(target, 'UDP')) return
+    if (policy.egress.length > 0 || !isolatesDirection(policy, 'Egress') || canReachDns(context, 'UDP')) return
     const path = sectionPath(policy, 'Egress')
-    const isGiven = hasDirectionSection(target, 'Egress')
+    const isGiven = hasDirectionSection(context, 'Egress')
     const change = isGiven
-      ? { op: 'set' as const, path, value: [buildDnsRuleNextTo(target.object)] }
+      ? { op: 'set' as const, path, value: [buildDnsRuleNextTo(context.object)] }
       : {
           op: 'insert' as const,
           path: policySpecPath(policy),
           key: 'egress',
-          value: [buildDnsRuleNextTo(target.object)],
+          value: [buildDnsRuleNextTo(context.object)],
         }
     const fixes = [{ title: 'Allow DNS (kube-dns in kube-system, UDP and TCP 53)', changes: [change] }]
     report('all', isGiven ? atKey(path) : atValue([...policySpecPath(policy), 'policyTypes', at]), {}, { fixes })

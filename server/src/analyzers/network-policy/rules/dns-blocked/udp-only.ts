@@ -10,13 +10,13 @@ export default defineCheck<PolicyContext>()({
   messages: {
     udp: 'DNS is allowed only over UDP, so lookups with large responses fail. Also allow TCP.',
   },
-  check(target, { report }) {
-    const { policy } = target
+  check(context, { report }) {
+    const { policy } = context
     if (policy.incomplete || !isolatesDirection(policy, 'Egress')) return
     const asked = policy.egress.flatMap(rule =>
       rule.ports.filter(port => typeof port.port === 'number' && isDnsPort(port, 'UDP')).map(port => ({ rule, port })),
     )
-    if (asked.length === 0 || canReachDns(target, 'TCP')) return
+    if (asked.length === 0 || canReachDns(context, 'TCP')) return
     for (const { rule, port } of asked) {
       const value = { protocol: 'TCP', port: port.port ?? 53 }
       const fix = {

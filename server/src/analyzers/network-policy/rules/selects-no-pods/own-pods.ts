@@ -33,11 +33,11 @@ type Report = RuleContext<PolicyContext, keyof typeof messages>['report']
 
 export const ownPods = defineCheck<PolicyContext>()({
   messages,
-  check(target, { report }) {
-    const { policy } = target
-    const mistake = diagnoseSubject(target)
+  check(context, { report }) {
+    const { policy } = context
+    const mistake = diagnoseSubject(context)
     if (mistake?.type === 'namesake') reportNamesake(policy.podSelector, mistake.workload, report)
-    if (mistake?.type === 'added-label') reportAddedLabel(mistake.label, mistake.addedBy, target, report)
+    if (mistake?.type === 'added-label') reportAddedLabel(mistake.label, mistake.addedBy, context, report)
     if (mistake?.type === 'cron-job') {
       const { workload, key } = mistake
       const fixes = selectWorkloadFixes(policy.podSelector, workload)
@@ -62,13 +62,13 @@ export const ownPods = defineCheck<PolicyContext>()({
 /** Cilium gives pods labels of its own, so its selectors are only compared with a workload that has their name. */
 export const ciliumOwnPods = defineCheck<PolicyContext>()({
   messages,
-  check(target, { report }) {
-    for (const indexed of target.index.ofOtherKinds) {
+  check(context, { report }) {
+    for (const indexed of context.index.ofOtherKinds) {
       const { policy, namespace } = indexed
-      if (isOtherPolicy(target, indexed) || namespace === CLUSTER_WIDE || policy.extension?.when !== true) continue
-      const workload = findMissedNamesake({ ...target, policy })
-      const isSelected = (pod: Workload) => matchSubject(indexed, runningPodOfWorkload(pod, target)) !== false
-      if (workload && !target.cluster.workloadsIn(namespace).some(isSelected))
+      if (isOtherPolicy(context, indexed) || namespace === CLUSTER_WIDE || policy.extension?.when !== true) continue
+      const workload = findMissedNamesake({ ...context, policy })
+      const isSelected = (pod: Workload) => matchSubject(indexed, runningPodOfWorkload(pod, context)) !== false
+      if (workload && !context.cluster.workloadsIn(namespace).some(isSelected))
         reportNamesake(policy.podSelector, workload, report)
     }
   },

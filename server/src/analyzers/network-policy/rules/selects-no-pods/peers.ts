@@ -22,10 +22,10 @@ export default defineCheck<PolicyContext>()({
     elsewhere:
       "The labels match pods in {there}, but this peer selects only pods in {here}, the policy's namespace. Add a namespaceSelector if these are meant.",
   },
-  check(target, { report }) {
-    for (const { peer, mistake } of allPolicyRules(target.policy).flatMap(rule => listPeerMistakes(rule, target))) {
+  check(context, { report }) {
+    for (const { peer, mistake } of allPolicyRules(context.policy).flatMap(rule => listPeerMistakes(rule, context))) {
       if (mistake.type === 'elsewhere') {
-        const data = { there: quoteIfNeeded(mistake.namespace), here: quoteIfNeeded(namespaceOfPolicy(target.policy)) }
+        const data = { there: quoteIfNeeded(mistake.namespace), here: quoteIfNeeded(namespaceOfPolicy(context.policy)) }
         const fixes = [selectNamespaceFix(peer, mistake.namespace)]
         report('elsewhere', atKey([...peer.path, 'podSelector']), data, { severity: 'information', fixes })
       } else if (mistake.type === 'cron-job') {
@@ -44,11 +44,11 @@ export default defineCheck<PolicyContext>()({
 })
 
 /** Without the peer that netpol/peers-or-not-and reports. */
-function listPeerMistakes(rule: NetworkPolicyRule, target: PolicyContext) {
+function listPeerMistakes(rule: NetworkPolicyRule, context: PolicyContext) {
   const pair = findFirstOrPair(rule)
-  const reportedPeer = pair && findOrPairEvidence(pair, target) !== undefined ? pair.pods : undefined
+  const reportedPeer = pair && findOrPairEvidence(pair, context) !== undefined ? pair.pods : undefined
   return rule.peers.flatMap(peer => {
-    const mistake = peer === reportedPeer ? undefined : diagnosePeer(peer, rule, target)
+    const mistake = peer === reportedPeer ? undefined : diagnosePeer(peer, rule, context)
     return mistake ? { peer, mistake } : []
   })
 }

@@ -59,7 +59,7 @@ const changedPorts = ({ ports }: Service, rule: NetworkPolicyRule): Change[] =>
     const shown = ports.find(
       servicePort => servicePort.port === port.port && servicePort.protocol === protocolOfPort(port),
     )
-    const target = shown?.targetPort
-    if (target === undefined || target === port.port) return []
-    return [{ op: 'set', path: [...port.path, 'port'], value: target }]
+    const targetPort = shown?.targetPort
+    if (targetPort === undefined || targetPort === port.port) return []
+    return [{ op: 'set', path: [...port.path, 'port'], value: targetPort }]
   })

@@ -11,8 +11,8 @@ export default defineCheck<PolicyContext>()({
       'Port {port} has no effect: it is the port of Service "{name}". This rule already allows {target}, the port of its pods.',
     service: 'Port {port} never matches: it is the port of Service "{name}". Use {target}, the port of its pods.',
   },
-  check(target, { report }) {
-    for (const mistake of allPolicyRules(target.policy).flatMap(rule => diagnosePorts(rule, target))) {
+  check(context, { report }) {
+    for (const mistake of allPolicyRules(context.policy).flatMap(rule => diagnosePorts(rule, context))) {
       const { type, port, meant, isCertain } = mistake
       const at = atValue([...port.path, 'port'])
       const data = { port: Number(port.port), name: meant.service.name, target: meant.number }

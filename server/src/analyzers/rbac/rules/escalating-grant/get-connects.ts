@@ -20,10 +20,10 @@ export default defineCheck<RbacContext>()({
     either:
       'Before Kubernetes {minor}, "get" on {item} is more than read access: {what}. Later versions also require "create".',
   },
-  check(target, { report, version, memo }) {
-    const created = createdIn(target)
-    const { gates, isVersionAssumed } = target.context
-    for (const { rule } of listResourceRules(target)) {
+  check(context, { report, version, memo }) {
+    const created = createdIn(context)
+    const { gates, isVersionAssumed } = context.context
+    for (const { rule } of listResourceRules(context)) {
       if (!rule.verbs.includes('get') || !rule.apiGroups.includes('')) continue
       const [item, what] = [...CONNECTS].find(([name]) => rule.resources.includes(name) && !created.has(name)) ?? []
       if (item === undefined || what === undefined) continue

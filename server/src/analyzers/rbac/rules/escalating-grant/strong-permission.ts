@@ -37,9 +37,9 @@ type Report = RuleContext<RbacContext, keyof typeof messages>['report']
 
 export default defineCheck<RbacContext>()({
   messages,
-  check(target, { report }) {
-    if (isRoleModel(target.model)) checkRole(target, target.model, report)
-    else if (isBindingModel(target.model)) checkBinding(target, target.model, report)
+  check(context, { report }) {
+    if (isRoleModel(context.model)) checkRole(context, context.model, report)
+    else if (isBindingModel(context.model)) checkBinding(context, context.model, report)
   },
 })
 
@@ -54,10 +54,10 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
     canGrantEscalation(namespace, permission.escalation),
   )
   if (permissions.length === 0) return
-  const target = findAggregationTarget(model)
-  const added = target && permissions.find(permission => exceeds(permission, target))
+  const requestTarget = findAggregationTarget(model)
+  const added = requestTarget && permissions.find(permission => exceeds(permission, requestTarget))
   if (added) {
-    report('aggregated', atResource(added), { ...describeEscalation(added), target })
+    report('aggregated', atResource(added), { ...describeEscalation(added), target: requestTarget })
     return
   }
   const grantOf = createWorstGrantFinder(index())(findGrantingBindings(role, index()))
@@ -107,8 +107,8 @@ const isReportedAtBindings = (role: AnyRole): boolean =>
   role.kind === 'ClusterRole' && (role.aggregationRule !== undefined || role.metadata.name === 'cluster-admin')
 
 /** "edit" and "admin" are meant for RoleBindings, which grant nothing that is cluster-scoped. */
-const exceeds = ({ escalation }: Escalating, target: string): boolean =>
-  target === 'view' || !(hasEscalationTrait(escalation, 'edit') || hasEscalationTrait(escalation, 'cluster'))
+const exceeds = ({ escalation }: Escalating, requestTarget: string): boolean =>
+  requestTarget === 'view' || !(hasEscalationTrait(escalation, 'edit') || hasEscalationTrait(escalation, 'cluster'))
 
 const atResource = ({ rule, resource }: Escalating) =>
   atValue(ruleItemPath(rule, 'resources', rule.resources.indexOf(resource)))

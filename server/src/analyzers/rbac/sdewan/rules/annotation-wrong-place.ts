@@ -22,12 +22,12 @@ const misplaced = defineCheck<RbacContext>()({
     object: 'This annotation has no effect on a {kind}. It belongs on a Role or ClusterRole.',
     guarded: 'This annotation belongs on a Role or ClusterRole. On a guarded object, set the bucket in the {label}.',
   },
-  check(target, { report, memo }) {
+  check(context, { report, memo }) {
     const bucket = memo(createBucketContext)
     const { names, annotation } = bucket
-    for (const misplacement of findMisplacedAnnotations(target.object, names)) {
-      const apiServer = target.verdicts.get(serializePathKey(misplacement.path))
-      const extra = { fixes: misplacedFixes(target.object, misplacement), ...(apiServer && { apiServer }) }
+    for (const misplacement of findMisplacedAnnotations(context.object, names)) {
+      const apiServer = context.verdicts.get(serializePathKey(misplacement.path))
+      const extra = { fixes: misplacedFixes(context.object, misplacement), ...(apiServer && { apiServer }) }
       const message = misplacement.type === 'holder' ? 'holder' : 'entry'
       report(
         message,
@@ -36,8 +36,8 @@ const misplaced = defineCheck<RbacContext>()({
         { ...extra, severity: 'error' },
       )
     }
-    if (!annotation || isRoleModel(target.model)) return
-    const { model } = target
+    if (!annotation || isRoleModel(context.model)) return
+    const { model } = context
     if (model.kind === 'GuardedObject') report('guarded', atKey(annotation.path), { label: `label ${names.label}` })
     else report('object', atKey(annotation.path), { kind: model.kind })
   },
@@ -92,15 +92,15 @@ interface Misspelled {
 }
 
 /** Annotations of a role that were intended as the permission: with a similar name, or with the label's name and JSON as value. */
-function misspelledAnnotations({ role, target, names, annotation }: BucketContext): Misspelled[] {
-  const annotations = mappingAtKey(mappingAtKey(target.object.root, 'metadata'), 'annotations')
+function misspelledAnnotations({ role, context, names, annotation }: BucketContext): Misspelled[] {
+  const annotations = mappingAtKey(mappingAtKey(context.object.root, 'metadata'), 'annotations')
   if (!role || !annotations || annotation) return []
   return fieldsOf(annotations).all.flatMap(({ key, value }) => {
     const node = deref(value)
     const isJson = node?.type === 'scalar' && node.text.trimStart().startsWith('{')
     const isLabel = isNearName(key, names.label) || key === names.label
     if (!isNearName(key, names.annotation) && !(isLabel && isJson)) return []
-    return [{ key, path: [...target.object.path, 'metadata', 'annotations', key], isLabel }]
+    return [{ key, path: [...context.object.path, 'metadata', 'annotations', key], isLabel }]
   })
 }
 
@@ -109,9 +109,9 @@ const bucketAsAnnotation = defineCheck<RbacContext>()({
     found:
       'RBAC alone decides who can write this object: the bucket has no effect as an annotation. Move it to metadata.labels.',
   },
-  check(target, { report, memo }) {
+  check(context, { report, memo }) {
     const { names } = memo(createBucketContext)
-    const { model, object } = target
+    const { model, object } = context
     if (model.kind !== 'GuardedObject' || !model.metadata.annotations.has(names.label)) return
     const path = [...object.path, 'metadata', 'annotations', names.label]
     const fixes = model.metadata.labels.has(names.label)

@@ -19,16 +19,16 @@ const clusterRoleInRoleBinding = defineCheck<RbacContext>()({
     shadowed:
       'For a RoleBinding, the webhook reads Role {namespace}/{name}, not the ClusterRole with the same name. Use a Role with the annotation, or a ClusterRoleBinding.',
   },
-  check(target, { report, memo }) {
+  check(context, { report, memo }) {
     const clusterContext = memo(createBucketCluster)
     const ignoredRole =
       clusterContext &&
-      findIgnoredClusterRole(target, clusterContext, resolveBucketNames(target.context.bucketPermission).annotation)
+      findIgnoredClusterRole(context, clusterContext, resolveBucketNames(context.context.bucketPermission).annotation)
     if (!ignoredRole) return
     const { name, namespace, shadow, related, fixes } = ignoredRole
     report(
       shadow ? 'shadowed' : 'found',
-      atValue([...target.object.path, 'roleRef', 'kind']),
+      atValue([...context.object.path, 'roleRef', 'kind']),
       { name, namespace },
       { related, fixes },
     )
@@ -39,19 +39,19 @@ const groupSubject = defineCheck<RbacContext>()({
   messages: {
     found: 'Members of {group} get no bucket of {role}: the webhook ignores groups. Bind users or service accounts.',
   },
-  check(target, { report, memo }) {
+  check(context, { report, memo }) {
     const clusterContext = memo(createBucketCluster)
-    const groupGrant = clusterContext && onlyGroups(target, clusterContext)
+    const groupGrant = clusterContext && onlyGroups(context, clusterContext)
     if (groupGrant) report('found', atEntry(groupGrant.path), { group: groupGrant.group, role: groupGrant.role })
   },
 })
 
 /** A binding for groups whose annotated role is not bound to any user or service account. */
 function onlyGroups(
-  target: RbacContext,
+  context: RbacContext,
   clusterContext: BucketCluster,
 ): { path: Path; group: string; role: string } | undefined {
-  const binding = isBindingModel(target.model) ? findIndexedBinding(clusterContext, target) : undefined
+  const binding = isBindingModel(context.model) ? findIndexedBinding(clusterContext, context) : undefined
   if (!binding) return undefined
   const { roleRef, subjects, incomplete } = binding.model
   const isRole = binding.namespace !== ''
@@ -72,11 +72,11 @@ const onlyAggregated = defineCheck<RbacContext>()({
     found:
       'This annotation is never read: {aggregator} aggregates the rules but not the annotations. Move it to the ClusterRole that is bound.',
   },
-  check(target, { report, memo }) {
+  check(context, { report, memo }) {
     const { annotation, role } = memo(createBucketContext)
     if (!annotation?.grants || role?.kind !== 'ClusterRole') return
     const clusterContext = memo(createBucketCluster)
-    const indexed = clusterContext && findIndexedRole(clusterContext, target)
+    const indexed = clusterContext && findIndexedRole(clusterContext, context)
     if (!indexed || clusterContext.index.bindingsOf(indexed).length > 0) return
     const aggregator = aggregatorOf(role, clusterContext.index)
     if (aggregator !== undefined) report('found', atKey(annotation.path), { aggregator })

@@ -25,14 +25,14 @@ const notString = defineCheck<RbacContext>()({
       'kube-apiserver rejects the object: an annotation must be a string, not {what}. Use a string with the JSON of the permission.',
   },
   check(_, { report, memo }) {
-    const { annotation, target } = memo(createBucketContext)
+    const { annotation, context } = memo(createBucketContext)
     if (annotation?.state !== 'not-string') return
     const { node, path } = annotation
-    const apiServer = target.verdicts.get(serializePathKey(path))
+    const apiServer = context.verdicts.get(serializePathKey(path))
     const extra = { ...(apiServer && { apiServer }) }
     if (node.type === 'scalar') report('scalar', atValue(path), { what: node.text }, extra)
     else {
-      const value = jsonText(node, target.object.document.text)
+      const value = jsonText(node, context.object.document.text)
       const what = node.type === 'sequence' ? 'list' : 'mapping'
       const fixes =
         value === undefined

@@ -40,9 +40,9 @@ const unlabeledObject = defineCheck<RbacContext>()({
     missing: 'RBAC alone decides who can write this object: it has no label {label}.',
     near: 'RBAC alone decides who can write this object: the webhook ignores the label {key}. Did you mean {label}?',
   },
-  check(target, { report, memo }) {
+  check(context, { report, memo }) {
     const { names } = memo(createBucketContext)
-    const { model } = target
+    const { model } = context
     const clusterContext = memo(createBucketCluster)
     if (model.kind !== 'GuardedObject' || model.incomplete || !clusterContext || !clusterContext.isUsed) return
     const resource = suggestPlural(model.of, names)
@@ -50,15 +50,15 @@ const unlabeledObject = defineCheck<RbacContext>()({
     const isTold = annotations.has(names.label) || annotations.has(names.annotation)
     if (resource === undefined || !names.resources.includes(resource) || labels.get(names.label) || isTold) return
     const label = names.label
-    const near = nearLabel(target.object, label)
+    const near = nearLabel(context.object, label)
     if (near) {
       const changes = [{ op: 'rename' as const, path: near, to: label }]
       const fixes = [{ title: `Rename to ${label}`, preferred: true, changes }]
       const key = quoteIfNeeded(String(near.at(-1)))
       report('near', atKey(near), { key, label }, { severity: 'warning', fixes })
     } else {
-      const fixes = labelFixes(target.object, label, clusterContext.permitted(resource))
-      report('missing', atKey([...target.object.path, 'metadata']), { label }, { fixes })
+      const fixes = labelFixes(context.object, label, clusterContext.permitted(resource))
+      report('missing', atKey([...context.object.path, 'metadata']), { label }, { fixes })
     }
   },
 })

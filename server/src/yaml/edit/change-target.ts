@@ -22,17 +22,17 @@ export const isEntry = (child: Child): child is Entry => 'key' in child
 /** The child at `path`, through aliases and merge keys; undefined for the root, or if there is none. */
 export function findChangeTarget(root: Node | undefined, path: Path): ChangeTarget | undefined {
   let node = root
-  let target: ChangeTarget | undefined
+  let changeTarget: ChangeTarget | undefined
   const above: Collection[] = []
   for (const step of path) {
     const collection = deref(node)
     const child = collection && childAt(collection, step)
     if (!child) return undefined
     above.push(child.parent)
-    target = { ...child, above: [...above] }
+    changeTarget = { ...child, above: [...above] }
     node = child.value
   }
-  return target
+  return changeTarget
 }
 
 /** The value at `path`; the root for the empty path. */
@@ -50,10 +50,10 @@ export function collectionAt(
   root: Node | undefined,
   path: Path,
 ): { node: Collection; above: Collection[] } | undefined {
-  const target = findChangeTarget(root, path)
-  const node = deref(path.length === 0 ? root : target?.value)
+  const changeTarget = findChangeTarget(root, path)
+  const node = deref(path.length === 0 ? root : changeTarget?.value)
   if (!isCollection(node)) return undefined
-  return { node, above: target?.above ?? [] }
+  return { node, above: changeTarget?.above ?? [] }
 }
 
 function childAt(collection: Node, step: string | number): Omit<ChangeTarget, 'above'> | undefined {

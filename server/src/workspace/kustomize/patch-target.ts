@@ -9,29 +9,29 @@ import type { Resource } from './resource.ts'
 
 /** Whether the target of a patch selects a resource; undefined if only kustomize knows. kustomize 5.7, api/resmap: Select. */
 export function isPatchTarget(
-  target: StructReader,
+  patchTarget: StructReader,
   { object, names }: Resource,
   { byAnyName = false } = {},
 ): boolean | undefined {
-  if (matchesPattern(target.text('kind'), [object.kind ?? '']) === false) return false
+  if (matchesPattern(patchTarget.text('kind'), [object.kind ?? '']) === false) return false
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
   // kustomize compares a target with the original and the current name, and not with those in between.
   const selectable = byAnyName ? names : [...names.slice(0, 1), ...names.slice(-1)]
   const metadata = createReader(object.root, []).struct('metadata')
   const answers = [
-    matchesPattern(target.text('kind'), [object.kind ?? '']),
-    matchesPattern(target.text('group'), [group]),
-    matchesPattern(target.text('version'), [version]),
+    matchesPattern(patchTarget.text('kind'), [object.kind ?? '']),
+    matchesPattern(patchTarget.text('group'), [group]),
+    matchesPattern(patchTarget.text('version'), [version]),
     matchesPattern(
-      target.text('name'),
+      patchTarget.text('name'),
       selectable.map(id => id.name),
     ),
     matchesPattern(
-      target.text('namespace'),
+      patchTarget.text('namespace'),
       selectable.map(id => (isNamespaced(object) ? id.namespace || 'default' : '_non_namespaceable_')),
     ),
-    matchesSelector(target.text('labelSelector'), metadata?.textMap('labels')),
-    matchesSelector(target.text('annotationSelector'), metadata?.textMap('annotations')),
+    matchesSelector(patchTarget.text('labelSelector'), metadata?.textMap('labels')),
+    matchesSelector(patchTarget.text('annotationSelector'), metadata?.textMap('annotations')),
   ]
   if (answers.includes(false)) return false
   return answers.includes(undefined) ? undefined : true
