@@ -27,10 +27,10 @@ body:
     validations:
       required: true
   - type: textarea
-    id: deployments
+    id: targets
     attributes:
-      label: The output of "whichrule deployments"
-      description: Run `npx whichrule deployments` in the same folder. It shows what Whichrule builds from the files, and what it cannot know.
+      label: The output of "whichrule targets"
+      description: Run `npx whichrule targets` in the same folder. It shows what Whichrule builds from the files, and what it cannot know.
       render: text
     validations:
       required: true

@@ -7,7 +7,6 @@ import { coexistWithYamlExtension } from './coexist/coexist.ts'
 import { registerTypingCorrections } from './correct-typing.ts'
 import { registerAuditLogCommand } from './coverage/audit-log.ts'
 import { registerCoverageCommand } from './coverage/commands.ts'
-import { registerDeploymentCommands } from './deployment/deployments.ts'
 import { registerDiffCommand } from './diff/commands.ts'
 import { registerDownloadCommand } from './download/commands.ts'
 import { registerExplainCommands } from './explain/commands.ts'
@@ -24,6 +23,7 @@ import { registerShowBindingsCommand } from './show-bindings.ts'
 import { startServerWhenNeeded } from './start-when-needed.ts'
 import { showLanguageStatus } from './status.ts'
 import { createCompletionMiddleware } from './suggestions.ts'
+import { registerTargetCommands } from './target/targets.ts'
 import { registerTemplateCompletions, snippetFilesOfExtension, suggestFirstValue } from './templates.ts'
 import { provideWalkthroughFiles } from './walkthrough/files.ts'
 import { offerWalkthrough } from './walkthrough/steps.ts'
@@ -56,7 +56,7 @@ export function activateExtension(context: ExtensionContext, door: ServerLaunche
   const walkthroughFiles = provideWalkthroughFiles(context)
   offerWalkthrough(context, server, walkthroughFiles)
   registerDiffCommand(context, server, sendBaselines(context, server, walkthroughFiles))
-  registerDeploymentCommands(context, server, policies)
+  registerTargetCommands(context, server, policies)
   registerDownloadCommand(context, server, door.runsPrograms)
   const templates = registerTemplateCompletions(snippetFilesOfExtension(context))
   const activated = () => {

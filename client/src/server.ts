@@ -52,7 +52,7 @@ export interface Server {
   tell(method: string, params: object): Promise<void>
   /** The server has started or restarted. */
   readonly onDidStart: Event<void>
-  /** Answers can be different, because the server has started, or because of settings, the deployment or files that are not open. */
+  /** Answers can be different, because the server has started, or because of settings, the target or files that are not open. */
   readonly onDidChangeAnswers: Event<void>
   /** Writes a line to the output channel, without showing it. */
   logError(line: string): void

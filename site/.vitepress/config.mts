@@ -14,7 +14,7 @@ const SECTIONS = {
   Reference: {
     Rules: 'rules/README',
     Requests: 'requests',
-    Deployments: 'deployments',
+    Targets: 'targets',
     'Command line': 'cli',
     Configuration: 'cli#configuration',
     Library: 'library',

@@ -77,10 +77,10 @@ const changes: [name: string, script: string, output: RegExp][] = [
   ],
   ['a new overlay', 'overlay; whichrule diff --kustomize prod', GAINED],
   ['a deleted overlay', 'overlay; commit; rm -r prod; whichrule diff --kustomize prod', LOST],
-  ['a deleted --deployment', 'overlay; cp -r prod dev; commit; rm -r prod; whichrule diff --deployment prod', LOST],
+  ['a deleted --target', 'overlay; cp -r prod dev; commit; rm -r prod; whichrule diff --target prod', LOST],
   [
-    'a configured deployment',
-    "chart c; put v.yaml 'verbs: [get]'; put .whichrule.yaml 'deployments: { x: { helm: c, values: [v.yaml] } }'; commit; widen v.yaml; whichrule diff --deployment x",
+    'a configured target',
+    "chart c; put v.yaml 'verbs: [get]'; put .whichrule.yaml 'targets: { x: { helm: c, values: [v.yaml] } }'; commit; widen v.yaml; whichrule diff --target x",
     LIST,
   ],
   [

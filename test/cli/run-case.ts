@@ -13,7 +13,7 @@ interface Expectation {
   output?: string[]
   not?: string[]
   allowed?: Verdict | Verdict[]
-  deployments?: string[]
+  targets?: string[]
   files?: Record<string, { adds?: string[]; not?: string[] }>
 }
 
@@ -30,7 +30,7 @@ interface Case extends Step {
 
 interface Explanation {
   outcome?: { allowed?: Verdict }
-  deployments?: string[]
+  targets?: string[]
 }
 
 interface Answer {
@@ -76,7 +76,7 @@ async function runStep({ args, expect }: Step, folder: CaseFolder, runCommand: R
     ...checkPatterns('standard output', stdout, expect.stdout),
     ...checkPatterns('the output', output, expect.output, expect.not),
     ...(expect.allowed === undefined ? [] : checkVerdicts(stdout, [expect.allowed].flat())),
-    ...(expect.deployments === undefined ? [] : checkDeployments(stdout, expect.deployments)),
+    ...(expect.targets === undefined ? [] : checkTargets(stdout, expect.targets)),
     ...checkEdits(findEdits(textsBefore, readTexts(folder)), expect.files),
   ]
   assert(faults.length === 0, `whichrule ${args.join(' ')}: ${faults.join('; ')}\n\n${output.slice(0, 4000)}`)
@@ -99,9 +99,9 @@ function checkVerdicts(stdout: string, accepted: Verdict[]): string[] {
   return [`allowed is ${verdicts.join(' and ') || 'missing'}, not ${accepted.join(' or ')}`]
 }
 
-function checkDeployments(stdout: string, expected: string[]): string[] {
-  const names = listExplanations(stdout).flatMap(({ deployments = [] }) => deployments)
-  return names.join() === expected.join() ? [] : [`the deployments are [${names}], not [${expected}]`]
+function checkTargets(stdout: string, expected: string[]): string[] {
+  const names = listExplanations(stdout).flatMap(({ targets = [] }) => targets)
+  return names.join() === expected.join() ? [] : [`the targets are [${names}], not [${expected}]`]
 }
 
 /** "explain" prints one answer, a list of them, or one on each line. */

@@ -166,7 +166,7 @@ test('no other command sends a request, and neither does --dry-run', async () =>
   })
   writeFileSync(join(repository, 'web.yaml'), helmRelease(server.repository, 'web', '2.0.0'))
   const request = 'get pods -n shop --as web'
-  const commands = ['check', 'deployments', 'diff', 'reach', 'served', 'coverage'].map(name => [name])
+  const commands = ['check', 'targets', 'diff', 'reach', 'served', 'coverage'].map(name => [name])
   for (const args of [...commands, ['explain', request], ['allow', request], ['permissions', '--as', 'web']])
     await whichrule(repository, ...args)
   assert.equal(

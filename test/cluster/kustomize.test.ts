@@ -102,9 +102,9 @@ function buildWithKustomize(files: Record<string, string>): unknown[] {
 test.each(CHANGES)('%s', change => {
   const files = { 'kustomization.yaml': `resources: [objects, .keep]\n${change}\n`, objects: OBJECTS, '.keep': '' }
   const snapshot = createSnapshot(Object.entries(files).map(([uri, text]) => fileOfText({ uri, text })))
-  const [deployment] = runSync(snapshot.deployments()).built
-  const objects = deployment?.resources.map(({ object }) => object) ?? []
-  assert.deepEqual([deployment?.gaps, objects.filter(({ changedBy }) => changedBy !== undefined)], [[], []])
+  const [target] = runSync(snapshot.targets()).built
+  const objects = target?.resources.map(({ object }) => object) ?? []
+  assert.deepEqual([target?.gaps, objects.filter(({ changedBy }) => changedBy !== undefined)], [[], []])
   const built = objects.map(({ root }) => JSON.parse(JSON.stringify(nodeToValue(root))))
   assert.deepEqual(new Set(built), new Set(buildWithKustomize(files)))
 })

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeEach, test, vi } from 'vitest'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
-import type { DeploymentOffer, SelectResult } from '../../server/src/lsp/protocol.ts'
+import type { SelectResult, TargetOffer } from '../../server/src/lsp/protocol.ts'
 import { startClient, URI } from '../lsp/client.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
 
@@ -28,7 +28,7 @@ async function start() {
 }
 
 test('The contexts of the kubeconfig can be selected', async () => {
-  const offers = await (await start())<DeploymentOffer[]>('whichrule/deployments', { clusters: true })
+  const offers = await (await start())<TargetOffer[]>('whichrule/targets', { clusters: true })
   assert.deepEqual(
     offers.map(({ choice }) => choice),
     [{ context: 'gone' }, { context: 'prod-eu' }],
@@ -36,7 +36,7 @@ test('The contexts of the kubeconfig can be selected', async () => {
 })
 
 test('If a cluster cannot be read, the message is that of kubectl', async () => {
-  const result = await (await start())<SelectResult>('whichrule/selectDeployment', { choice: { context: 'gone' } })
+  const result = await (await start())<SelectResult>('whichrule/selectTarget', { choice: { context: 'gone' } })
   assert(result && 'problem' in result)
   assert.match(result.problem, /^kubectl failed\.\nThe connection to the server .* refused/)
 })

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { onTestFinished, test, vi } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { command } from '../../scripts/install/command.ts'
-import { runKustomize } from '../../server/src/node/deployments/external.ts'
+import { runKustomize } from '../../server/src/node/targets/external.ts'
 import { RECORDINGS, readRecording, recordingFile } from '../recordings.ts'
 import { BUILT_EXACTLY, MOVED_CHARTS, REJECTED, WITH_UNKNOWN_CHANGES } from '../unit/features/building.ts'
 import { ALL_OVERLAY_PROJECTS, type OverlayProject, recordingName } from '../unit/features/overlays.ts'
@@ -43,7 +43,7 @@ for (const [name, render] of renderers) {
 for (const { project, error } of REJECTED)
   test(`kustomize rejects ${project.title}`, () => assert.rejects(buildWithCharts('prod', write(project)), error))
 
-test('each recording belongs to one deployment', () => {
+test('each recording belongs to one target', () => {
   assert.deepEqual(readdirSync(RECORDINGS).sort(), [...renderers.keys()].map(recordingFile).sort())
 })
 

@@ -51,7 +51,7 @@ test('The message of kubectl or Helm is shown if it fails', () => {
   assert.equal(helm.status, 2)
 })
 
-test('Places are lines of the output, and answers name the deployment and what Helm got', () => {
+test('Places are lines of the output, and answers name the target and what Helm got', () => {
   const staging = ['--external', '--kustomize', 'overlays/staging']
   const { stdout: permissions } = run('bookshop', ['permissions', ...staging, '--as', 'staging-catalog'])
   assert.match(permissions, /rule 1 {2}<kubectl kustomize overlays\/staging>:\d+$/m)

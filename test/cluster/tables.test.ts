@@ -97,7 +97,9 @@ function describeRule(role: string, rule: Partial<DefaultRule>): string[] {
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   const types = apiGroups.flatMap(group => resources.map(resource => (group ? `${resource}.${group}` : resource)))
   const named = resourceNames.length > 0 ? types.flatMap(type => resourceNames.map(name => `${type} ${name}`)) : types
-  return verbs.flatMap(verb => [...named, ...nonResourceURLs].map(requestTarget => `${role} can ${verb} ${requestTarget}`))
+  return verbs.flatMap(verb =>
+    [...named, ...nonResourceURLs].map(requestTarget => `${role} can ${verb} ${requestTarget}`),
+  )
 }
 
 function compareFacts(listed: readonly string[], real: readonly string[]): Comparison {

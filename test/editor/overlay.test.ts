@@ -11,7 +11,7 @@ test('a user chooses an overlay, and answers follow unsaved edits', { retry: 1 }
   const { address, stop } = await startVsCode({ version: newestVersion })
   onTestFinished(stop)
   await withWindow(address, { folder, file }, async code => {
-    await eventually(async () => assert.equal(await status(code), '2 deployments'))
+    await eventually(async () => assert.equal(await status(code), '2 targets'))
     await code.run('Whichrule: Explain Match...')
     await code.input.answer('bookshop/catalog -> bookshop/database 5432')
     await eventually(async () => assert.match(await verdict(code), /^Allowed/))
@@ -23,16 +23,16 @@ test('a user chooses an overlay, and answers follow unsaved edits', { retry: 1 }
         rows.join('\n'),
       )
     })
-    await code.screenshot('deployment-choices')
+    await code.screenshot('target-choices')
     await code.input.pick('overlays/production')
     await eventually(async () => assert.match(await verdict(code), /^Allowed/))
     await eventually(async () => assert.equal(await status(code), 'overlays/production'))
-    await code.screenshot('deployment-answer')
+    await code.screenshot('target-answer')
     await code.replace('port: 5432', 'port: 5433')
     await eventually(async () => assert.match(await verdict(code), /^Denied/))
   })
 })
 
-const item = ({ page }: VsCode) => page.locator('[id$="whichrule.deployment"] a').first()
+const item = ({ page }: VsCode) => page.locator('[id$="whichrule.target"] a').first()
 const status = async (code: VsCode) => (await item(code).textContent())?.trim()
 const verdict = async (code: VsCode) => (await code.answer())[0]?.label ?? ''

@@ -15,7 +15,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "role-{{
 subjects: [{kind: User, name: alice}]
 `
 
-const naming = (values: string) => `deployments:\n  prod: {helm: chart, values: [${values}]}\n`
+const naming = (values: string) => `targets:\n  prod: {helm: chart, values: [${values}]}\n`
 
 /** The answer in the template, as JSON. */
 async function answerWith(files: Files, links: Record<string, string> = {}, opened = 'repo'): Promise<string> {

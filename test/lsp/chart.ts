@@ -7,11 +7,11 @@ import type { CodeLens, Location } from 'vscode-languageserver'
 import { nodeFiles } from '../../server/src/lsp/node/node-files.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import {
-  type CurrentDeployment,
-  type DeploymentChoice,
+  type CurrentTarget,
   type ExplainResult,
   FileRequest,
   FilesRequest,
+  type TargetChoice,
 } from '../../server/src/lsp/protocol.ts'
 import { startClient } from './client.ts'
 
@@ -62,7 +62,7 @@ export async function openChart(files: Record<string, string | Uint8Array> = {},
     if (!texts.has(path)) edit(path)
     return client.connection.sendRequest<R>(method, { textDocument: { uri: uriOf(path) }, ...params })
   }
-  const current = (path: string) => ask<CurrentDeployment>('whichrule/currentDeployment', path)
+  const current = (path: string) => ask<CurrentTarget>('whichrule/currentTarget', path)
   /** "shop/values.yaml:3" */
   const placeOf = ({ uri, range }: Location) => `${uri.slice(root.length + 1)}:${range.start.line + 1}`
   const positionOf = (path: string, part: string) => {
@@ -71,7 +71,7 @@ export async function openChart(files: Record<string, string | Uint8Array> = {},
   }
   return {
     ...{ client, uriOf, textOf, edit, ask, current, placeOf, positionOf },
-    select: (path: string, choice: DeploymentChoice | null) => ask('whichrule/selectDeployment', path, { choice }),
+    select: (path: string, choice: TargetChoice | null) => ask('whichrule/selectTarget', path, { choice }),
     /** Changes a file on the disk, and waits until the server has read it. */
     async save(path: string, content: string | Uint8Array) {
       write(path, content)

@@ -18,8 +18,8 @@ const rulesIn = (steps: readonly TraceStep[] = []): TraceStep[] =>
 for (const where of ['node', 'browser'] as const) {
   test(`${where}: an open template is switched on, and answers follow unsaved edits of the chart`, async () => {
     const { explain, edit, placeOf } = await openChart({}, where)
-    const { allowed, deployments, assumptions, trace } = await explain(POLICY, REQUEST)
-    assert.deepEqual([allowed, deployments], [true, ['shop']])
+    const { allowed, targets, assumptions, trace } = await explain(POLICY, REQUEST)
+    assert.deepEqual([allowed, targets], [true, ['shop']])
     assert.match(assumptions.join(), /^chart shop with values.yaml \+ networkPolicy.enabled=true/)
     assert.deepEqual(rulesIn(trace).map(placeOf), [`${POLICY}:13`])
     edit(HELPERS, 'app: web', 'app: other')
@@ -170,7 +170,7 @@ test('A request can name a custom resource of the chart', async () => {
   assert.equal((await explain(POLICY, 'get carts -n default --as default/shop-app')).allowed, true)
 })
 
-test('Examples, questions and suggestions have the names of the deployment that is asked', async () => {
+test('Examples, questions and suggestions have the names of the target that is asked', async () => {
   const { ask, select, uriOf, positionOf } = await openChart({
     'other/Chart.yaml': 'name: other\nversion: 1.0.0\n',
     'other/templates/pod.yaml': 'apiVersion: v1\nkind: Pod\nmetadata: { name: other-web }\n',
@@ -193,10 +193,10 @@ test('An answer offers the value that switches a policy on, and selecting it cha
   const request = 'shop-web -> shop-db 80'
   const { followUps = [] } = await ask<Answers>('whichrule/explain', WORKLOADS, { request })
   const [followUp] = followUps
-  assert.ok(followUp && 'deployment' in followUp)
+  assert.ok(followUp && 'target' in followUp)
   assert.equal(followUp.title, 'Ask with networkPolicy.enabled=true')
   assert.equal((await explain(WORKLOADS, request)).allowed, true)
-  await ask('whichrule/selectDeployment', WORKLOADS, { choice: followUp.deployment })
+  await ask('whichrule/selectTarget', WORKLOADS, { choice: followUp.target })
   assert.equal((await explain(WORKLOADS, request)).allowed, false)
 })
 

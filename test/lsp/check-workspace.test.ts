@@ -183,7 +183,7 @@ test('Each folder has its own settings, and loses its problems when it is remove
   await seeProblemsIn(client, [toUri(kept, 'bad.yaml')])
 })
 
-test('The result names the files and deployments that were not checked', async () => {
+test('The result names the files and targets that were not checked', async () => {
   const files = {
     'memory:/w/prod/kustomization.yaml': 'resources: [missing.yaml]\n',
     'memory:/w/large.yaml': undefined,

@@ -152,7 +152,7 @@ test('Values and templates of a chart are compared, and a selection narrows the 
   assert.deepEqual(await editor.changeLenses(RBAC), ['+1 permission for ines'])
   await editor.select(RBAC, { helm: editor.uriOf('shop') })
   assert.deepEqual(await editor.lines(), [`${RBAC}:25 + get on configmaps`])
-  assert.match((await editor.diff())?.notes[0] ?? '', /selected deployment/)
+  assert.match((await editor.diff())?.notes[0] ?? '', /selected target/)
 })
 
 test('A changed audit policy is compared', async () => {

@@ -71,7 +71,9 @@ const pages = [
 
 for (const page of pages.filter(name => name.endsWith('.md'))) {
   test(`every link of ${page} leads somewhere`, () => {
-    const linkTargets = [...read(page).matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, linkTarget = '']) => linkTarget)
+    const linkTargets = [...read(page).matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(
+      ([, linkTarget = '']) => linkTarget,
+    )
     const local = linkTargets.filter(linkTarget => !/^[a-z]+:/.test(linkTarget))
     assert.deepEqual(
       local.filter(linkTarget => !existsSync(join(root, dirname(page), linkTarget))),

@@ -203,9 +203,7 @@ test('a source with a variable, or with the scheme of a plugin, cannot be downlo
 
 test('a gap does not show the password in a URL', () => {
   const files = { 'kustomization.yaml': 'resources: ["https://ada:hunter2@example.com/web.yaml?token=hunter2"]' }
-  assert.deepEqual(openWorkspace(textsOf(files)).deployments()[0]?.gaps, [
-    'the objects from https://example.com/web.yaml',
-  ])
+  assert.deepEqual(openWorkspace(textsOf(files)).targets()[0]?.gaps, ['the objects from https://example.com/web.yaml'])
 })
 
 test('a range is an assumption, with the version that it got', () => {
@@ -250,7 +248,7 @@ test('the files of a chart are read once for fifty releases', () => {
     cache,
   )
   assert.equal(workspace.whoMay('list secrets -n shop').holders.filter(({ name }) => name.startsWith('web')).length, 50)
-  assert.deepEqual(workspace.deployments()[0]?.gaps, [])
+  assert.deepEqual(workspace.targets()[0]?.gaps, [])
   assert.deepEqual(cache.reads.toSorted(), Object.keys(CHART).toSorted())
 })
 

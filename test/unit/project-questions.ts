@@ -14,7 +14,7 @@ export interface Question {
   request?: string
   allowed?: boolean | 'depends' | 'fails' | (boolean | 'depends')[]
   dependsOn?: string[]
-  byDeployment?: Record<string, boolean>
+  byTarget?: Record<string, boolean>
   holders?: string[]
   says?: string[]
   saysNot?: string[]
@@ -53,10 +53,10 @@ type Run = (...options: string[]) => ReturnType<typeof runIn>
 
 /** Asks the command line, and compares the answer. */
 export async function ask(question: Question, project: Project): Promise<void> {
-  const { command, args, request, of, says = [], saysNot = [], byDeployment = {} } = question
+  const { command, args, request, of, says = [], saysNot = [], byTarget = {} } = question
   const asked = [...(request ? ['--request', request] : []), ...(of ? ['--workload', of] : [])]
   const runWith: Run = (...options) => runIn(fileURLToPath(project.files), [command, ...asked, ...options, ...args])
-  const words = [...says, ...Object.keys(byDeployment)]
+  const words = [...says, ...Object.keys(byTarget)]
   if (words.length + saysNot.length > 0) {
     const { stdout, stderr } = await runWith()
     const text = (stdout + stderr).toLowerCase()
@@ -82,7 +82,7 @@ async function answerOf(runWith: Run, ...options: string[]) {
   return { answer, allowed, text: answer?.verdict ?? stderr }
 }
 
-async function assertAnswer({ allowed: wanted, dependsOn = [], byDeployment = {} }: Question, runWith: Run) {
+async function assertAnswer({ allowed: wanted, dependsOn = [], byTarget = {} }: Question, runWith: Run) {
   const { answer, allowed, text } = await answerOf(runWith)
   assert(
     [wanted].flat().some(one => one === allowed),
@@ -93,10 +93,10 @@ async function assertAnswer({ allowed: wanted, dependsOn = [], byDeployment = {}
     assert.notEqual(reasons, '')
     for (const word of dependsOn) assert(reasons.includes(word), `${word} in ${reasons}`)
   }
-  for (const [word, value] of Object.entries(byDeployment)) {
-    const name = answer?.deployments.find(one => one.includes(word))
-    assert(name, `${word} in ${answer?.deployments}`)
-    assert.equal((await answerOf(runWith, '--deployment', name)).allowed, value, name)
+  for (const [word, value] of Object.entries(byTarget)) {
+    const name = answer?.targets.find(one => one.includes(word))
+    assert(name, `${word} in ${answer?.targets}`)
+    assert.equal((await answerOf(runWith, '--target', name)).allowed, value, name)
   }
 }
 

@@ -5,8 +5,8 @@ import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { buildSync } from 'esbuild'
 import { test, vi } from 'vitest'
-import { runTool } from '../../server/src/node/deployments/run-tool.ts'
 import { programFolders } from '../../server/src/node/files/program.ts'
+import { runTool } from '../../server/src/node/targets/run-tool.ts'
 import { folderWith, runIn } from './cli/in-process.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -41,7 +41,7 @@ test('no code opens a network connection', () => {
 })
 
 test('only the code for Git, kubectl and Helm starts a program', () => {
-  assert.deepEqual(findSources(/child_process/), ['server/src/cli/git.ts', 'server/src/node/deployments/run-tool.ts'])
+  assert.deepEqual(findSources(/child_process/), ['server/src/cli/git.ts', 'server/src/node/targets/run-tool.ts'])
 })
 
 test('the library imports no module of Node', () => {

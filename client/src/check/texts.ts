@@ -26,14 +26,14 @@ function describeOmissions({ unread, incomplete, hasTooManyFiles }: CheckWorkspa
   return sentences
 }
 
-/** Names the first incomplete deployment and its first cause, and counts the other deployments. */
+/** Names the first incomplete target and its first cause, and counts the other targets. */
 function describeIncomplete([first, ...others]: CheckWorkspaceResult['incomplete']): string[] {
   if (!first) return []
   const [cause, ...otherCauses] = first.gaps
   const more = otherCauses.length > 0 ? `, and ${countInWords(otherCauses.length, 'more source')}` : ''
   const sentence = `${first.name} was checked without ${cause}${more}.`
   if (others.length === 0) return [sentence]
-  return [sentence, `${countInWords(others.length, 'more deployment')} could only be checked in part.`]
+  return [sentence, `${countInWords(others.length, 'more target')} could only be checked in part.`]
 }
 
 /** One line for each file and each gap that was not checked; '' if there are none. */

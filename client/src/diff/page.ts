@@ -10,12 +10,12 @@ export function renderDiffPage(
   nonce: string,
   linkTo: (location: DiffLocation) => SentencePart,
 ): string {
-  const hasSeveral = new Set(blocks.flatMap(({ deployments }) => deployments)).size > 1
-  const blockHtml = ({ location, deployments, lines }: Block) => {
+  const hasSeveral = new Set(blocks.flatMap(({ targets }) => targets)).size > 1
+  const blockHtml = ({ location, targets, lines }: Block) => {
     const cause = [
       location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
       location && sentencePartHtml(linkTo(location)),
-      hasSeveral && escapeHtml(`in ${deployments.join(', ')}`),
+      hasSeveral && escapeHtml(`in ${targets.join(', ')}`),
     ]
     return [`<p class="notes cause">${cause.filter(Boolean).join(' · ')}</p>`, ...lines.map(lineHtml)]
   }

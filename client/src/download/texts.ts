@@ -1,5 +1,5 @@
 import { DOWNLOAD_ADVICE } from '../../../server/src/api/answer-notes.ts'
-import type { AboutDeployments } from '../../../server/src/api/deployment.ts'
+import type { AnswerProvenance } from '../../../server/src/api/target.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { countInWords, cutList, listAnd } from '../../../server/src/base/wording.ts'
 import type { DownloadResult, FailedDownload, MissingSource } from '../../../server/src/lsp/protocol.ts'
@@ -10,7 +10,7 @@ export const DOWNLOAD = { command: 'whichrule.download', title: 'Download Remote
 /** If an answer needs a download, offers a button. Where the editor cannot download, a note names the command instead. */
 export function withDownloadButton(
   notes: readonly string[],
-  { needsDownload }: Pick<AboutDeployments, 'needsDownload'>,
+  { needsDownload }: Pick<AnswerProvenance, 'needsDownload'>,
   canDownload: boolean,
 ): { notes: readonly string[]; hasButton: boolean } {
   if (!needsDownload) return { notes, hasButton: false }

@@ -47,8 +47,8 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
     registerCommand('whichrule.followUp', async (followUp: FollowUp) => {
       if (!session.current) return
       const { uri, kind, document, request } = session.current
-      if ('deployment' in followUp)
-        await commands.executeCommand('whichrule.selectDeployment', { uri, choice: followUp.deployment })
+      if ('target' in followUp)
+        await commands.executeCommand('whichrule.selectTarget', { uri, choice: followUp.target })
       await show({ uri, kind, document, request: 'request' in followUp ? followUp.request : request })
     }),
     registerCommand('whichrule.showWhy', (uri: string, request: string, document: number) =>

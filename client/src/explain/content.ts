@@ -1,9 +1,9 @@
 /** What the page of an answer says, as data. */
 
 import {
-  formatDeploymentNotes,
   formatFileLine,
   formatHeadline,
+  formatTargetNotes,
   RESULT_OF_WORD,
   withPeriod,
 } from '../../../server/src/api/answer-notes.ts'
@@ -34,7 +34,7 @@ export interface Verdict {
   /** Further sentences, and what would change the verdict. */
   remarks: string[]
   hasDownloadButton: boolean
-  /** The deployment and the assumptions. */
+  /** The target and the assumptions. */
   notes: readonly string[]
   rows: TreeRow[]
 }
@@ -95,7 +95,7 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
 
 function toVerdict(explanation: Explanation, about: string, canDownload: boolean): Verdict {
   const { notes, hasButton } = withDownloadButton(
-    formatDeploymentNotes({ ...explanation, notes: [] }),
+    formatTargetNotes({ ...explanation, notes: [] }),
     explanation,
     canDownload,
   )

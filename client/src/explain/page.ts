@@ -66,7 +66,7 @@ function causeHtml({ sentence, place }: Cause, result: Verdict['result']): strin
   return `<div class="row block for-${result}">${labelHtml(sentence)}${link}</div>`
 }
 
-/** The first note, which names the deployment, stays visible. */
+/** The first note, which names the target, stays visible. */
 function foldedNotesHtml([first, ...more]: readonly string[], index: number): string {
   if (first === undefined) return ''
   if (more.length === 0) return `<p class="row notes">${labelHtml(first)}</p>`

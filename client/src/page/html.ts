@@ -1,4 +1,4 @@
-import type { AboutDeployments } from '../../../server/src/api/deployment.ts'
+import type { AnswerProvenance } from '../../../server/src/api/target.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { DOWNLOAD, withDownloadButton } from '../download/texts.ts'
 import { BUTTON_SCRIPT, type PageCommand } from './buttons.ts'
@@ -62,7 +62,7 @@ export const notesHtml = (notes: readonly string[]): string =>
 /** The notes of an answer as plain texts, with the button for a download above them if one would complete the answer. */
 export function answerNotesHtml(
   answerNotes: readonly string[],
-  about: Pick<AboutDeployments, 'needsDownload'>,
+  about: Pick<AnswerProvenance, 'needsDownload'>,
   canDownload: boolean,
 ): string {
   const { notes, hasButton } = withDownloadButton(answerNotes, about, canDownload)

@@ -71,7 +71,7 @@ async function pageFor(
     : undefined
 }
 
-/** Offers the service accounts, users and groups of the deployment, and accepts any other. */
+/** Offers the service accounts, users and groups of the target, and accepts any other. */
 async function askForWho(server: Server, uri: string): Promise<Who | undefined> {
   const picker = window.createQuickPick<QuickPickItem & { who: Who }>()
   let listed: typeof picker.items = []

@@ -1,8 +1,8 @@
 import {
   formatBindingVia,
   formatDependsOnLines,
-  formatDeploymentNotes,
   formatHolderAddress,
+  formatTargetNotes,
   namespaceInWords,
   sourceInWords,
 } from '../../../server/src/api/answer-notes.ts'
@@ -82,7 +82,7 @@ function grantHtml(holder: Holder): string {
 const notesOf = ({ leftOut, dependsOn, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
   ...(leftOut === undefined ? [] : [`${leftOut} more rows are not shown. "whichrule permissions" lists all of them.`]),
   ...formatDependsOnLines(dependsOn),
-  ...formatDeploymentNotes(about),
+  ...formatTargetNotes(about),
 ]
 
 /** What Kubernetes itself grants is the same for all files, so it is one closed row. */

@@ -20,7 +20,7 @@ interface Focus {
 /** The page with allowed connections: one list for many workloads, or a picture with lists below it. */
 export function renderReachPage(result: ReachResult, focus: Focus, nonce: string, canDownload = false): string {
   const { title } = result
-  const notes = answerNotesHtml(result.notes, result, canDownload) + foldedNotesHtml(result.deploymentNotes)
+  const notes = answerNotesHtml(result.notes, result, canDownload) + foldedNotesHtml(result.targetNotes)
   const top = (style: string) => `<style nonce="${nonce}">${STYLE}${style}</style>\n${focusHtml(focus)}`
   if ('sections' in result) {
     const body = [top(OVERVIEW_STYLE), renderOverview(result, focus.uri), notes].join('\n')

@@ -33,7 +33,7 @@ export interface CheckContext {
   chart?: (() => Chart | undefined) | undefined
 }
 
-/** Whether one deployment has both objects. Others only can share a cluster, and may have nothing to do with each other. */
+/** Whether one target has both objects. Others only can share a cluster, and may have nothing to do with each other. */
 export type AreTogether = (a: KubernetesObject, b: KubernetesObject) => boolean
 
 export const areInOneFile: AreTogether = (a, b) => a.uri === b.uri

@@ -12,9 +12,9 @@ export interface Compared extends Versions<{ objects: readonly KubernetesObject[
 }
 
 /** An entry of a diff before it has ranges. */
-export type EntryDraft<Entry> = Omit<Entry, 'deployment' | 'location' | 'relatedLocations'> & {
+export type EntryDraft<Entry> = Omit<Entry, 'target' | 'location' | 'relatedLocations'> & {
   causes: readonly [Cause, ...Cause[]]
-  /** The entry belongs to the deployment of this object. Default: that of its first cause. */
+  /** The entry belongs to the target of this object. Default: that of its first cause. */
   owner?: KubernetesObject | undefined
 }
 

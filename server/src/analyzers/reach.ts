@@ -1,5 +1,5 @@
-import type { AboutDeployments } from '../api/deployment.ts'
 import type { OtherPods, Reach, ReachPolicy, ReachRule, ReachWorkload } from '../api/reach.ts'
+import type { AnswerProvenance } from '../api/target.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Place } from '../yaml/path.ts'
 
@@ -13,7 +13,7 @@ export interface ReachScope {
 }
 
 /** `Reach` before it has ranges: everything in a file has an object and a place in it. */
-export interface ReachDraft extends Omit<Reach, 'ends' | 'policies' | 'rules' | 'dependsOn' | keyof AboutDeployments> {
+export interface ReachDraft extends Omit<Reach, 'ends' | 'policies' | 'rules' | 'dependsOn' | keyof AnswerProvenance> {
   ends: EndpointDraft[]
   policies: (Unplaced<ReachPolicy> & InObject)[]
   rules: (Unplaced<ReachRule> & { at: Place })[]

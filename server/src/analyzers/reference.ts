@@ -21,7 +21,8 @@ export function referenceByName(object: KubernetesObject, path: Path, kind: stri
   const node = deref(nodeAt(object.document.root, path))
   if (node?.type !== 'scalar' || node.text === '' || hasPlaceholder(node.text)) return []
   const leadsTo = (referencedObject: KubernetesObject): boolean => {
-    const metadata = referencedObject.kind === kind ? createReader(referencedObject.root, []).struct('metadata') : undefined
+    const metadata =
+      referencedObject.kind === kind ? createReader(referencedObject.root, []).struct('metadata') : undefined
     if (metadata?.text('name') !== node.text) return false
     const home = metadata.text('namespace')
     return (

@@ -39,7 +39,7 @@ export interface AllowEdit {
   dangers: string[]
   /** How many different users it grants to, and sources it allows to connect. */
   subjectCount: number
-  /** The deployments that still deny a request, because they have their own copy of the edited object. */
+  /** The targets that still deny a request, because they have their own copy of the edited object. */
   otherCopies?: string[]
   /** The steps that remain after this edit, in sentences: running a generator, or editing other copies. */
   advice?: string[]

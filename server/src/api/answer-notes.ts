@@ -1,16 +1,16 @@
 /** The words for parts of answers that the command line and the client have in common. */
 
-import type { AboutDeployments } from './deployment.ts'
 import type { Explanation, TraceStep, VerdictWord } from './explanation.ts'
 import type { Holder } from './permissions.ts'
+import type { AnswerProvenance } from './target.ts'
 import type { Range } from './text.ts'
 
 /** "In charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
-export const formatDeploymentNotes = ({ deployments, context, assumptions, notes }: AboutDeployments): string[] => [
-  ...(deployments.length > 0
+export const formatTargetNotes = ({ targets, context, assumptions, notes }: AnswerProvenance): string[] => [
+  ...(targets.length > 0
     ? [
         context === undefined
-          ? `In ${deployments.map(titleOfDeployment).join(', ')}`
+          ? `In ${targets.map(titleOfTarget).join(', ')}`
           : `Read from the cluster of context ${context}`,
       ]
     : []),
@@ -19,12 +19,12 @@ export const formatDeploymentNotes = ({ deployments, context, assumptions, notes
 ]
 
 /** The same lines, followed by the advice to download. An editor shows a button instead of the advice. */
-export const formatDeploymentLines = (about: AboutDeployments): string[] => [
-  ...formatDeploymentNotes(about),
+export const formatTargetLines = (about: AnswerProvenance): string[] => [
+  ...formatTargetNotes(about),
   ...(about.needsDownload ? [DOWNLOAD_ADVICE] : []),
 ]
 
-export const titleOfDeployment = (name: string): string => (name === '.' ? 'the current folder' : name)
+export const titleOfTarget = (name: string): string => (name === '.' ? 'the current folder' : name)
 
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
 
@@ -33,7 +33,7 @@ export const sourceInWords = ({ context }: { context?: string | undefined }): st
   context === undefined ? 'these files' : 'the cluster'
 
 /** For an answer about files as they are written. */
-export const withoutDeployments = (): AboutDeployments => ({ deployments: [], assumptions: [], notes: [] })
+export const emptyProvenance = (): AnswerProvenance => ({ targets: [], assumptions: [], notes: [] })
 
 /** A sentence for each reason, because reasons contain commas: "Depends on whether overlays/prod is applied." */
 export const formatDependsOnLines = (dependsOn: readonly string[]): string[] =>

@@ -23,7 +23,7 @@ export interface Coverage {
   /** The file has further audit policies, which are not evaluated. */
   hasOtherPolicies?: true
   /** Always empty, because an audit policy is not applied to a cluster. */
-  deployments: string[]
+  targets: string[]
   /** What the policy does with the events of audit logs. Only the command line reads them, with --log. */
   log?: LogCoverage
 }

@@ -20,8 +20,8 @@ export interface Diff {
 }
 
 export interface DiffEntry {
-  /** As in `DeploymentSummary`. If several deployments have the same change, each has an entry. */
-  deployment: string
+  /** As in `TargetSummary`. If several targets have the same change, each has an entry. */
+  target: string
   /** The changed text that causes it. */
   location: DiffLocation
   /** Other changed objects that take part in it, such as the new role of a new binding. */
@@ -178,7 +178,7 @@ export interface DriverChange extends DiffEntry {
 export interface NotCompared {
   /** The name of the chart dependency that it is about. */
   dependency?: string
-  deployment: string
+  target: string
   /** "the objects from https://example.com/app.yaml", "CiliumNetworkPolicy shop/web" */
   reason: string
   location?: DiffLocation

@@ -1,4 +1,4 @@
-/** Something that a deployment gets from a server. The texts are those of the repository, and are not validated. */
+/** Something that a target gets from a server. The texts are those of the repository, and are not validated. */
 export type RemoteSource = RemoteChart | RemoteResources | RemoteRepository
 
 export interface RemoteChart {

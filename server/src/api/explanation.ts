@@ -1,6 +1,6 @@
 import type { BucketPermission } from './bucket-permission.ts'
-import type { AboutDeployments, DeploymentDefinition } from './deployment.ts'
 import type { Request, RequestProblem } from './request.ts'
+import type { AnswerProvenance, TargetDefinition } from './target.ts'
 import type { Range } from './text.ts'
 
 export interface ExplainOptions {
@@ -10,9 +10,9 @@ export interface ExplainOptions {
   bucketPermission?: Partial<BucketPermission>
   /** The namespace that the files are applied to: that of objects and requests without one. Default: unknown. */
   namespace?: string
-  /** The deployment to ask: its name, or a definition that replaces the search. Default: those that contain what is asked about. */
-  deployment?: string | DeploymentDefinition | undefined
-  /** Without `deployment`, the ones that contain this file are asked. If it is switched off, it is switched on. */
+  /** The target to ask: its name, or a definition that replaces the search. Default: those that contain what is asked about. */
+  target?: string | TargetDefinition | undefined
+  /** Without `target`, the ones that contain this file are asked. If it is switched off, it is switched on. */
   openFile?: string | undefined
 }
 
@@ -24,7 +24,7 @@ export interface Suggestion {
   request: Request
 }
 
-interface ExplanationOf<K extends string, O> extends AboutDeployments {
+interface ExplanationOf<K extends string, O> extends AnswerProvenance {
   kind: K
   /** The object that gives the answer, or the first one if there are several. */
   uri: string

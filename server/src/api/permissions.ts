@@ -1,5 +1,5 @@
-import type { AboutDeployments } from './deployment.ts'
 import type { RequestProblem } from './request.ts'
+import type { AnswerProvenance } from './target.ts'
 import type { Range } from './text.ts'
 
 /**
@@ -12,7 +12,7 @@ export interface Who {
 }
 
 /** The permissions of a user, according to the roles and bindings in the files. */
-export interface Permissions extends AboutDeployments {
+export interface Permissions extends AnswerProvenance {
   user: string
   groups: string[]
   /** One entry for each rule and binding, in the order in which RBAC checks them. */
@@ -63,7 +63,7 @@ export interface Action {
 }
 
 /** Everyone who can send a request, regardless of its user. A text without a namespace, or the namespace "*", means any. */
-export interface Holders extends AboutDeployments {
+export interface Holders extends AnswerProvenance {
   /** One entry for each subject and binding. */
   holders: Holder[]
   /** Who cannot send it there, but gets the same data with another `verb`. Absent if there is no one. */
@@ -92,7 +92,7 @@ export interface Holder extends PlaceInFile {
 
 /** The place in the file: the rule, the binding of a default role, or the subject. */
 interface PlaceInFile {
-  /** The deployments that have it, if others that the answer is about do not. */
+  /** The targets that have it, if others that the answer is about do not. */
   onlyIn?: string[]
   uri: string
   /** The 0-based index of the document in the file. */

@@ -1,6 +1,6 @@
 import type { BucketPermission } from './bucket-permission.ts'
-import type { DeploymentDefinition } from './deployment.ts'
 import type { ApiRequest } from './request.ts'
+import type { TargetDefinition } from './target.ts'
 import type { Range, SourceText, TextEdit } from './text.ts'
 
 export type Severity = 'error' | 'warning' | 'information' | 'hint'
@@ -12,8 +12,8 @@ export type Severity = 'error' | 'warning' | 'information' | 'hint'
 export type Preset = 'recommended' | 'security' | 'tidy'
 
 export interface CheckOptions {
-  /** A name, or a definition that replaces the search. What other deployments build from the files is not checked. */
-  deployment?: string | DeploymentDefinition | undefined
+  /** A name, or a definition that replaces the search. What other targets build from the files is not checked. */
+  target?: string | TargetDefinition | undefined
   /**
    * "1.37" (default: the newest) or a range "1.33-1.37", which reports problems in any of its versions. A version that is
    * newer than the known ones is treated as the newest, and `check` reports config/newer-version.

@@ -1,5 +1,5 @@
-import type { AboutDeployments } from './deployment.ts'
 import type { ExplainOptions, PortRange } from './explanation.ts'
+import type { AnswerProvenance } from './target.ts'
 import type { Range } from './text.ts'
 
 export interface ReachOptions extends ExplainOptions {
@@ -14,7 +14,7 @@ export interface ReachOptions extends ExplainOptions {
  * Which connections the policies in the files allow between the workloads in the files. Lists refer to each other by 0-based
  * index, and contain equal values only once.
  */
-export interface Reach extends AboutDeployments {
+export interface Reach extends AnswerProvenance {
   /** "shop", "shop/web"; "" for everything. */
   scope: string
   /** First those in the scope, sorted by name, then the others. OtherPods comes last. */

@@ -1,5 +1,4 @@
 import type { Allowance, AllowOptions } from './allow.ts'
-import type { DeploymentDefinition, DeploymentSummary } from './deployment.ts'
 import type { Diff, DiffOptions } from './diff.ts'
 import type { FindDownload } from './download.ts'
 import type { ExplainOptions, Explanations } from './explanation.ts'
@@ -7,6 +6,7 @@ import type { HoldersResult, Permissions, Who } from './permissions.ts'
 import type { CheckOptions, Problem } from './problem.ts'
 import type { Reach, ReachOptions } from './reach.ts'
 import type { ApiRequest, Request } from './request.ts'
+import type { TargetDefinition, TargetSummary } from './target.ts'
 import type { SourceText } from './text.ts'
 
 export interface WorkspaceOptions extends CheckOptions {
@@ -14,7 +14,7 @@ export interface WorkspaceOptions extends CheckOptions {
    * What is deployed next to the plain files: [{ kustomize: 'overlays/prod' }]. Default: the entry points of Flux and Argo CD, or
    * else all kustomizations and charts that no other one takes in.
    */
-  deployments?: readonly DeploymentDefinition[] | undefined
+  targets?: readonly TargetDefinition[] | undefined
   /** Finds remote charts and resources that were downloaded. Without it, each of them is a gap. */
   findDownload?: FindDownload | undefined
 }
@@ -37,12 +37,12 @@ export interface Workspace {
   withFile(uri: string, text: string | undefined): Workspace
 
   /**
-   * The deployments, with what is assumed and what is not known about each.
+   * The targets, with what is assumed and what is not known about each.
    *
    * @example
-   * workspace.deployments().map(({ name }) => name) // ['overlays/dev', 'overlays/prod']
+   * workspace.targets().map(({ name }) => name) // ['overlays/dev', 'overlays/prod']
    */
-  deployments(): DeploymentSummary[]
+  targets(): TargetSummary[]
 
   /**
    * The problems, in the order of the files and of their lines. Invalid options are problems at the start of the first file.
@@ -73,7 +73,7 @@ export interface Workspace {
   allow(requests: Request | string | readonly (Request | string)[], options?: QuestionOptions<AllowOptions>): Allowance
 
   /**
-   * What a user can do, with the lines that allow it. If deployments differ, it is the longest list, and `dependsOn` says so.
+   * What a user can do, with the lines that allow it. If targets differ, it is the longest list, and `dependsOn` says so.
    *
    * @example
    * workspace.permissions({ user: 'alice', groups: ['developers'] }).permissions

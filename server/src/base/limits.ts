@@ -60,7 +60,7 @@ export const INPUT_LIMITS = {
    * that are tried for one changed line of a chart, the renderings that a diff compares for one chart, and the labels that
    * are tried on a namespace that no file has. */
   alternatives: 64,
-  /** The clusters that are asked for one request. Independent choices between deployments multiply. */
+  /** The clusters that are asked for one request. Independent choices between targets multiply. */
   clusters: 256,
   /** The rules that all aggregated ClusterRoles collect, and the levels of such roles. Each can select all the others. */
   aggregation: { rules: 2_000_000, depth: 100 },

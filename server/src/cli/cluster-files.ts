@@ -2,13 +2,13 @@
 
 import { existsSync } from 'node:fs'
 import { posix, resolve } from 'node:path'
-import type { DeploymentDefinition } from '../api/deployment.ts'
+import type { TargetDefinition } from '../api/target.ts'
 import { isManifestFileName } from '../base/file-names.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { createReuse } from '../base/reuse.ts'
 import { runSync } from '../base/task.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
-import { toReleaseChoice } from '../workspace/charts/chart-deployment.ts'
+import { toReleaseChoice } from '../workspace/charts/chart-target.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
 import { getDownloads } from '../workspace/downloads.ts'
 import { findEntryPoints } from '../workspace/gitops/entry-points.ts'
@@ -31,7 +31,7 @@ const withObjects = memoizeByObject((file: SourceFile) =>
 )
 
 /** undefined if no entry point starts in the folder. The `others` have no objects, and only show which paths exist. */
-export function findEntryPointFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string) {
+export function findEntryPointFiles(definition: TargetDefinition, reader: ChartReader, cwd: string) {
   const repositoryFiles = reader.filesIn(repositoryAround(definition.kustomize ?? '', cwd))
   const charts = new Set(repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? resolvePath(path, '..') : [])))
   const kustomizeFiles = findOtherKustomizeFiles(repositoryFiles, file => file.text())
@@ -52,7 +52,7 @@ export function findEntryPointFiles(definition: DeploymentDefinition, reader: Ch
   const { entryPoints: deployed } = runSync(findEntryPoints(project, settings, createReuse()))
   if (deployed.length === 0) return undefined
   const isReached = (file: SourceFile) =>
-    file.unreadReason === undefined && isManifest(file) && deployed.some(deployment => deployment.files.has(file.path))
+    file.unreadReason === undefined && isManifest(file) && deployed.some(target => target.files.has(file.path))
   return {
     manifests: files.filter(isReached).map(({ uri }) => uri),
     others: files.filter(file => !isReached(file) || project.charts.isOfChart(file.path)),

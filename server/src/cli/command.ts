@@ -26,7 +26,7 @@ export interface Command<T extends Options = Options> {
 export class CommandError extends Error {
   /** Lines after the message. */
   readonly details: string
-  /** The message for a deployment in the configuration file, where a key such as "helm" replaces the option "--helm". */
+  /** The message for a target in the configuration file, where a key such as "helm" replaces the option "--helm". */
   readonly configMessage: string
 
   /** With `startsWithOption`, the message starts with the name of an option without its dashes. */

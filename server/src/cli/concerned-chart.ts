@@ -6,10 +6,10 @@ import { findConcernedCharts } from '../features/query/concerned-charts.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { getRequestFiles } from '../workspace/request-files.ts'
 import { CommandError } from './command.ts'
-import { type DeploymentValues, definesDeployment, pathsOrDefault } from './deployment.ts'
 import { parseFileDescriptor } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { type openFileGroup, openGroupsAsCluster } from './group.ts'
+import { definesTarget, pathsOrDefault, type TargetValues } from './target.ts'
 import type { Terminal } from './terminal.ts'
 
 interface ChartQuestion {
@@ -20,7 +20,7 @@ interface ChartQuestion {
 }
 
 /** The options with --helm, and the paths to read. Throws if the question is about no chart, or about several. */
-export async function withConcernedChart<Values extends DeploymentValues>(
+export async function withConcernedChart<Values extends TargetValues>(
   values: Values,
   { paths, request, given }: ChartQuestion,
   terminal: Terminal,
@@ -28,7 +28,7 @@ export async function withConcernedChart<Values extends DeploymentValues>(
   const folders = pathsOrDefault(paths, values)
   const option = (['values', 'set', 'release'] as const).find(key => values[key] !== undefined)
   const isPiped = folders.some(path => parseFileDescriptor(path) !== undefined)
-  if (option === undefined || definesDeployment(values) || isPiped) return { values, folders }
+  if (option === undefined || definesTarget(values) || isPiped) return { values, folders }
 
   const { groups } = await readFilesToCheck(folders, terminal, {}, given)
   const { snapshot, options } = openGroupsAsCluster(groups, given, undefined)
@@ -36,10 +36,8 @@ export async function withConcernedChart<Values extends DeploymentValues>(
     const parsed = parseRequest(text, getRequestFiles(snapshot), options.namespace, options.kubernetesVersion)
     return 'requests' in parsed ? parsed.requests : []
   })
-  const [helm, ...further] = runSync(
-    findConcernedCharts(requests, snapshot, { ...options, deployment: values.deployment }),
-  )
-  if (helm !== undefined && further.length === 0) return { values: { ...values, helm, deployment: undefined }, folders }
+  const [helm, ...further] = runSync(findConcernedCharts(requests, snapshot, { ...options, target: values.target }))
+  if (helm !== undefined && further.length === 0) return { values: { ...values, helm, target: undefined }, folders }
   const which =
     helm === undefined ? 'no chart in these files' : `several charts: ${formatShortList([helm, ...further], unquoted)}`
   throw new CommandError(`--${option} needs --helm CHART, because the question is about ${which}.`)

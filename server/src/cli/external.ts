@@ -1,46 +1,46 @@
-/** The deployments that another program prints. Each becomes a file. */
+/** The targets that another program prints. Each becomes a file. */
 
 import { resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
-import type { Deployment } from '../config/deployments.ts'
-import { type ClusterQuestion, readCluster } from '../node/deployments/cluster.ts'
-import { runHelm, runKustomize } from '../node/deployments/external.ts'
-import { RenderError } from '../node/deployments/run-tool.ts'
+import type { Target } from '../config/targets.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { runUninterrupted } from '../node/files/uninterrupted.ts'
-import { describeRelease, toReleaseChoice } from '../workspace/charts/chart-deployment.ts'
+import { type ClusterQuestion, readCluster } from '../node/targets/cluster.ts'
+import { runHelm, runKustomize } from '../node/targets/external.ts'
+import { RenderError } from '../node/targets/run-tool.ts'
+import { describeRelease, toReleaseChoice } from '../workspace/charts/chart-target.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { CommandError } from './command.ts'
-import { formatDeploymentOption, type NamedDeployment } from './deployment.ts'
-import { listKustomizationFiles, loadChartOrThrow } from './deployment-files.ts'
+import { formatTargetOption, type NamedTarget } from './target.ts'
+import { listKustomizationFiles, loadChartOrThrow } from './target-files.ts'
 import type { Terminal } from './terminal.ts'
 import type { TextFile } from './text-file.ts'
 
 type Output = Pick<TextFile, 'uri' | 'text'> & Pick<SourceFile, 'cluster' | 'outputOf'>
 
-export async function readExternalDeployment(
-  deployment: NamedDeployment,
+export async function readExternalTarget(
+  target: NamedTarget,
   options: CheckOptions,
   reader: ChartReader,
   terminal: Terminal,
   question: ClusterQuestion,
 ): Promise<TextFile & Output> {
-  if (deployment.context === undefined) requireInside(deployment, reader, terminal.cwd)
+  if (target.context === undefined) requireInside(target, reader, terminal.cwd)
   try {
-    const output = await runUninterrupted(() => run(deployment, options, reader, terminal, question))
+    const output = await runUninterrupted(() => run(target, options, reader, terminal, question))
     return { ...output, path: undefined, byteOrderMark: false, writable: false }
   } catch (error) {
     if (error instanceof RenderError)
-      throw new CommandError(`${formatDeploymentOption(deployment)}: ${error.message}`, error.details)
+      throw new CommandError(`${formatTargetOption(target)}: ${error.message}`, error.details)
     throw error
   }
 }
 
 /** kubectl and Helm follow any link and any base. */
-function requireInside(deployment: NamedDeployment, reader: ChartReader, cwd: string): void {
-  const { outside, helm, kustomize = '', values = [] } = deployment
+function requireInside(target: NamedTarget, reader: ChartReader, cwd: string): void {
+  const { outside, helm, kustomize = '', values = [] } = target
   const refuse = (uri: string, reason: string) =>
-    new CommandError(`${formatDeploymentOption(deployment)}: ${uri} cannot be read: ${reason}.`)
+    new CommandError(`${formatTargetOption(target)}: ${uri} cannot be read: ${reason}.`)
   for (const uri of [helm ?? kustomize, ...values]) {
     const problem = outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
     if (problem) throw refuse(uri, problem.message)
@@ -50,13 +50,13 @@ function requireInside(deployment: NamedDeployment, reader: ChartReader, cwd: st
 }
 
 async function run(
-  deployment: Deployment,
+  target: Target,
   options: CheckOptions,
   reader: ChartReader,
   { cwd, fail }: Terminal,
   question: ClusterQuestion,
 ) {
-  const { name, kustomize, helm, context = '', values = [], set = [] } = deployment
+  const { name, kustomize, helm, context = '', values = [], set = [] } = target
   const { kubernetesVersion, namespace = 'default' } = toReleaseChoice(options)
   if (kustomize !== undefined) {
     const outputOf = { name: name ?? kustomize, assumptions: [] }
@@ -64,7 +64,7 @@ async function run(
   }
   if (helm !== undefined) {
     const { chart } = loadChartOrThrow(helm, reader)
-    const release = { name: deployment.release ?? chart.name, namespace, kubernetesVersion, values, set }
+    const release = { name: target.release ?? chart.name, namespace, kubernetesVersion, values, set }
     const outputOf = { name: name ?? helm, namespace, assumptions: [describeRelease(chart, values, set, release)] }
     return { uri: `<helm template ${helm || '.'}>`, text: await runHelm(helm, release, cwd), outputOf }
   }

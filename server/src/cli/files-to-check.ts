@@ -3,30 +3,30 @@ import type { CheckOptions } from '../api/problem.ts'
 import { findOtherToolByFileName, isManifestFileName } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { compileIgnoreList } from '../config/ignore.ts'
-import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { createPathCheck } from '../node/files/boundary.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import { type ConfigFile, withForwardSlashes } from '../node/files/configuration.ts'
+import type { ClusterQuestion } from '../node/targets/cluster.ts'
 import { CHART_FILE } from '../workspace/charts/chart-paths.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
 import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile, savedFile } from '../workspace/source-file.ts'
 import { CommandError, type OnMissing, unlessMissing } from './command.ts'
-import {
-  createCliConfigFinder,
-  type DeploymentValues,
-  deploymentsFromOptions,
-  formatDeploymentOption,
-  listConfiguredDeployments,
-  type NamedDeployment,
-  pathsOfDeployment,
-} from './deployment.ts'
-import { type DeploymentFiles, readDeploymentFiles } from './deployment-files.ts'
-import { readExternalDeployment } from './external.ts'
+import { readExternalTarget } from './external.ts'
 import { findInputFiles, goFilesOfModule, type InputFile, isFoundGoFile } from './files.ts'
 import { findEnclosingChartFiles, findEnclosingKustomizations } from './files-around.ts'
 import { type FileGroup, findMissingFiles, resolveCheckOptions, resolveKubernetesVersion } from './group.ts'
 import { noteNewerVersions } from './options.ts'
+import {
+  createCliConfigFinder,
+  formatTargetOption,
+  listConfiguredTargets,
+  type NamedTarget,
+  pathsOfTarget,
+  type TargetValues,
+  targetsFromOptions,
+} from './target.ts'
+import { readTargetFiles, type TargetFiles } from './target-files.ts'
 import type { Terminal } from './terminal.ts'
 import { readInputFiles, readMarkerFiles, reportUnreadFile, type TextFile } from './text-file.ts'
 
@@ -49,21 +49,18 @@ interface FilesQuestion extends ClusterQuestion {
   exclude?: readonly string[] | undefined
 }
 
-/** Reads all readable files that the command line names, those of its deployments, and what it asks kubectl or Helm for. */
+/** Reads all readable files that the command line names, those of its targets, and what it asks kubectl or Helm for. */
 export async function readFilesToCheck(
   words: readonly string[],
   terminal: Terminal,
-  values: DeploymentValues = {},
+  values: TargetValues = {},
   given: CheckOptions = {},
   question: FilesQuestion = {},
   onMissing?: OnMissing,
 ): Promise<FilesToCheck> {
   const { cwd, tree } = terminal
-  const deployments = deploymentsFromOptions(values, cwd)
-  const typed = [
-    ...words,
-    ...deployments.flatMap(deployment => (deployment.outside ? [] : pathsOfDeployment(deployment))),
-  ]
+  const targets = targetsFromOptions(values, cwd)
+  const typed = [...words, ...targets.flatMap(target => (target.outside ? [] : pathsOfTarget(target)))]
   const userPaths = typed.map(path => resolve(cwd, path))
   const checkPath = createPathCheck(tree, { cwd, named: userPaths })
   const configOf = createCliConfigFinder(terminal, userPaths)
@@ -73,15 +70,11 @@ export async function readFilesToCheck(
     if (!reported.has(uri)) reportUnreadFile(uri, error, terminal)
     reported.add(uri)
   })
-  const external = deployments.filter(({ context }) => values.external || context !== undefined)
-  const named = deployments
-    .filter(deployment => !external.includes(deployment))
-    .flatMap(deployment =>
-      unlessMissing(
-        formatDeploymentOption(deployment),
-        () => [readDeploymentFiles(deployment, reader, cwd, onMissing)],
-        onMissing,
-      ),
+  const external = targets.filter(({ context }) => values.external || context !== undefined)
+  const named = targets
+    .filter(target => !external.includes(target))
+    .flatMap(target =>
+      unlessMissing(formatTargetOption(target), () => [readTargetFiles(target, reader, cwd, onMissing)], onMissing),
     )
   const listed = findInputFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
   const isOfOtherTool = ({ uri, depth }: InputFile) =>
@@ -103,11 +96,11 @@ export async function readFilesToCheck(
   read.push(...(await readMarkers(goFiles)))
   const markersAround = needsMarkers && goFiles.length === 0 ? await readMarkers(goFilesOfModule(terminal)) : []
 
-  // All files of a deployment are in one group, even if a base has a configuration of its own.
+  // All files of a target are in one group, even if a base has a configuration of its own.
   const namedBy = groupBy(named, ({ definition }) => configIn(definition.helm ?? definition.kustomize))
   const owners = new Map(
-    [...namedBy].flatMap(([config, configDeployments]) =>
-      configDeployments.flatMap(deployment => deployment.manifests.map(uri => [resolve(cwd, uri), config])),
+    [...namedBy].flatMap(([config, configTargets]) =>
+      configTargets.flatMap(target => target.manifests.map(uri => [resolve(cwd, uri), config])),
     ),
   )
   const groupOf = ({ path = '' }: { path: string | undefined }) =>
@@ -117,22 +110,16 @@ export async function readFilesToCheck(
   const skipped = groupBy([...unread, ...samples, ...markersAround.map(file => fileOfText(file))], ({ uri }) =>
     groupOf({ path: resolve(cwd, uri) }),
   )
-  for (const deployment of external) {
-    const config = configIn(deployment.helm ?? deployment.kustomize)
-    const file = await readExternalDeployment(
-      deployment,
-      resolveCheckOptions({ config }, given),
-      reader,
-      terminal,
-      question,
-    )
+  for (const target of external) {
+    const config = configIn(target.helm ?? target.kustomize)
+    const file = await readExternalTarget(target, resolveCheckOptions({ config }, given), reader, terminal, question)
     texts.set(config, [file, ...(texts.get(config) ?? [])])
   }
   const groups: FileGroup[] = []
   for (const config of new Set([...texts.keys(), ...namedBy.keys(), ...skipped.keys()])) {
     const files = texts.get(config) ?? []
     const group =
-      deployments.length > external.length || values.external
+      targets.length > external.length || values.external
         ? withNamed({ config, files }, namedBy.get(config) ?? [])
         : await withConfigured(
             withFound({ config, files }, inputs.get(config) ?? [], reader, cwd),
@@ -140,7 +127,7 @@ export async function readFilesToCheck(
             terminal,
             onMissing,
           )
-    groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, inputFiles, deployments) })
+    groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, inputFiles, targets) })
   }
   noteNewerVersions(
     groups.map(group => resolveKubernetesVersion(group, given)),
@@ -165,14 +152,14 @@ function createExcludeFilter(patterns: readonly string[], cwd: string): (file: I
 function inputOf(
   words: readonly string[],
   files: readonly InputFile[],
-  deployments: readonly NamedDeployment[],
+  targets: readonly NamedTarget[],
 ): FileGroup['input'] {
-  if (deployments.length > 0) return 'options'
+  if (targets.length > 0) return 'options'
   const [file] = files
   return file && words.length === 1 && files.length === 1 && !file.depth ? { file: file.uri } : 'folders'
 }
 
-const folderOf = ({ helm, kustomize }: NamedDeployment): string => helm ?? kustomize ?? ''
+const folderOf = ({ helm, kustomize }: NamedTarget): string => helm ?? kustomize ?? ''
 
 type Files = { config: ConfigFile | undefined; files: readonly TextFile[] }
 
@@ -190,8 +177,8 @@ function withUnread(group: FileGroup, unread: readonly SourceFile[]): FileGroup 
   return { ...group, around: [...group.around, ...added], unchecked: new Set([...group.unchecked, ...added]) }
 }
 
-/** With the deployments of the options. */
-function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
+/** With the targets of the options. */
+function withNamed(group: Files, named: readonly TargetFiles[]): FileGroup {
   const needed = named.flatMap(({ others }) => others)
   const around = findMissingFiles(group.files, needed)
   const values = named.flatMap(({ definition }) => definition.values ?? [])
@@ -212,7 +199,7 @@ function withFound(group: Files, inputs: readonly InputFile[], reader: ChartRead
   return { ...group, around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
 }
 
-/** With those deployments of the configuration that are built from one of the files. If there are none, the search remains. */
+/** With those targets of the configuration that are built from one of the files. If there are none, the search remains. */
 async function withConfigured(
   searchedGroup: FileGroup,
   reader: ChartReader,
@@ -221,24 +208,24 @@ async function withConfigured(
 ): Promise<FileGroup> {
   const { config, files } = searchedGroup
   const { cwd } = terminal
-  const deployments = listConfiguredDeployments(config, cwd)
-  const unread = deployments.flatMap(deployment => {
-    const problem = deployment.outside?.get(folderOf(deployment))
-    return problem ? reader.skip(folderOf(deployment), problem) : []
+  const targets = listConfiguredTargets(config, cwd)
+  const unread = targets.flatMap(target => {
+    const problem = target.outside?.get(folderOf(target))
+    return problem ? reader.skip(folderOf(target), problem) : []
   })
   const group = withUnread(searchedGroup, unread)
   const paths = new Set(files.map(({ path }) => path))
-  const inside = deployments.filter(deployment => !deployment.outside?.has(folderOf(deployment)))
-  const used = inside.flatMap(deployment => {
+  const inside = targets.filter(target => !target.outside?.has(folderOf(target)))
+  const used = inside.flatMap(target => {
     try {
-      if (deployment.context !== undefined) return []
-      const find = () => [readDeploymentFiles(deployment, reader, cwd, onMissing)]
-      return unlessMissing(formatDeploymentOption(deployment), find, onMissing).filter(({ manifests }) =>
-        [...manifests, ...(deployment.values ?? [])].some(uri => paths.has(resolve(cwd, uri))),
+      if (target.context !== undefined) return []
+      const find = () => [readTargetFiles(target, reader, cwd, onMissing)]
+      return unlessMissing(formatTargetOption(target), find, onMissing).filter(({ manifests }) =>
+        [...manifests, ...(target.values ?? [])].some(uri => paths.has(resolve(cwd, uri))),
       )
     } catch (error) {
       if (!(error instanceof CommandError)) throw error
-      terminal.fail(`${config?.uri}: deployment ${deployment.name}: ${error.configMessage}`)
+      terminal.fail(`${config?.uri}: target ${target.name}: ${error.configMessage}`)
       return []
     }
   })

@@ -7,59 +7,57 @@ import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import type { Gap } from '../cluster/gap.ts'
 import { canBeDownloaded, failedTemplateOf, isBuildError } from '../cluster/gap.ts'
-import { listAllGaps, loadAllDeployments } from '../features/query/deployments.ts'
 import { createAppliedTest } from '../features/query/missing-sources.ts'
-import type { Deployment } from '../workspace/deployment.ts'
-import { isSwitchedOn } from '../workspace/deployment.ts'
+import { listAllGaps, loadAllTargets } from '../features/query/targets.ts'
 import { isInsideFolder } from '../workspace/gitops/repository.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
+import type { Target } from '../workspace/target.ts'
+import { isSwitchedOn } from '../workspace/target.ts'
 import { describeUnlisted, listUnlistedKinds } from '../workspace/unlisted.ts'
 import type { OpenGroup } from './group.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
-const isAbout = ({ snapshot, deployment }: OpenGroup, { path }: Deployment): boolean =>
-  deployment === undefined || snapshot.nameOf(path) === deployment
+const isAbout = ({ snapshot, target }: OpenGroup, { path }: Target): boolean =>
+  target === undefined || snapshot.nameOf(path) === target
 
-/** The deployments that a command is about. Charts are rendered for this. */
-export const deploymentsOfGroup = (opened: OpenGroup, terminal: Terminal): Deployment[] =>
+/** The targets that a command is about. Charts are rendered for this. */
+export const targetsOfGroup = (opened: OpenGroup, terminal: Terminal): Target[] =>
   runWithProgress(
-    loadAllDeployments(opened.snapshot, { ...opened.options, deployment: opened.deployment }),
+    loadAllTargets(opened.snapshot, { ...opened.options, target: opened.target }),
     BUILDING,
     terminal,
-  ).filter(deployment => isAbout(opened, deployment))
+  ).filter(target => isAbout(opened, target))
 
 /**
- * A few gaps, first of different deployments, because a repository can have a hundred charts. What a controller gets from
+ * A few gaps, first of different targets, because a repository can have a hundred charts. What a controller gets from
  * elsewhere is usual, and is only counted.
  */
 export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isNew = (_: Gap) => true): void {
   const { cwd, err } = terminal
-  const deploymentGaps = groups.flatMap(opened =>
-    deploymentsOfGroup(opened, terminal).map(deployment => ({
+  const targetGaps = groups.flatMap(opened =>
+    targetsOfGroup(opened, terminal).map(target => ({
       opened,
-      deployment,
-      gaps: gapsToReport(deployment, opened).filter(isNew),
+      target,
+      gaps: gapsToReport(target, opened).filter(isNew),
     })),
   )
-  const unlisted = deploymentGaps.flatMap(({ gaps }) => listUnlistedKinds(gaps))
+  const unlisted = targetGaps.flatMap(({ gaps }) => listUnlistedKinds(gaps))
   if (unlisted.length > 0) err(`whichrule: ${describeUnlisted(unlisted).note}.`)
-  const listedDeploymentGaps = deploymentGaps.filter(({ gaps }) => listUnlistedKinds(gaps).length === 0)
-  const shown = listedDeploymentGaps
+  const listedTargetGaps = targetGaps.filter(({ gaps }) => listUnlistedKinds(gaps).length === 0)
+  const shown = listedTargetGaps
     .flatMap(({ gaps, ...of }) =>
       gaps.filter(gap => isBuildError(gap) || !gap.object).map((gap, rank) => ({ ...of, gap, rank })),
     )
     .sort((a, b) => a.rank - b.rank || Number(!isBuildError(a.gap)) - Number(!isBuildError(b.gap)))
     .slice(0, DISPLAY_LIMITS.names)
-  for (const { gap, deployment, opened } of shown) err(describe(gap, deployment, opened, cwd))
-  const count = listedDeploymentGaps.flatMap(({ gaps }) => gaps).length
+  for (const { gap, target, opened } of shown) err(describe(gap, target, opened, cwd))
+  const count = listedTargetGaps.flatMap(({ gaps }) => gaps).length
   if (count > shown.length)
-    err(
-      `whichrule: the deployments have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule deployments".`,
-    )
-  const isApplied = createAppliedTest(deploymentGaps.map(({ deployment }) => deployment))
-  const needsDownload = listedDeploymentGaps.some(({ deployment, gaps }) =>
-    gaps.some(gap => canBeDownloaded(gap) && isApplied(gap, deployment)),
+    err(`whichrule: the targets have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule targets".`)
+  const isApplied = createAppliedTest(targetGaps.map(({ target }) => target))
+  const needsDownload = listedTargetGaps.some(({ target, gaps }) =>
+    gaps.some(gap => canBeDownloaded(gap) && isApplied(gap, target)),
   )
   if (needsDownload) adviseDownload(terminal)
 }
@@ -73,12 +71,12 @@ export function reportMissingBases(groups: readonly OpenGroup[], terminal: Termi
   const [first] = groups
     .filter(({ snapshot }) => snapshot.project().overlays.length > 0)
     .flatMap(opened =>
-      runWithProgress(opened.snapshot.deployments(), BUILDING, terminal)
+      runWithProgress(opened.snapshot.targets(), BUILDING, terminal)
         .built.filter(isSwitchedOn)
-        .flatMap(deployment =>
-          deployment.gaps.some(gap => isOnDisk(gap, cwd)) && isAbout(opened, deployment)
-            ? gapsToReport(deployment, opened).flatMap(gap =>
-                isOnDisk(gap, cwd) ? describe(gap, deployment, opened, cwd) : [],
+        .flatMap(target =>
+          target.gaps.some(gap => isOnDisk(gap, cwd)) && isAbout(opened, target)
+            ? gapsToReport(target, opened).flatMap(gap =>
+                isOnDisk(gap, cwd) ? describe(gap, target, opened, cwd) : [],
               )
             : [],
         ),
@@ -94,14 +92,14 @@ const isOnDisk = ({ cause }: Gap, cwd: string): boolean =>
   cause.type === 'missing' && existsSync(resolve(cwd, cause.path))
 
 /** Nothing is reported about the kustomizations and templates that were only read because they are around the files. */
-function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): Gap[] {
+function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
   const { kustomizationAt, fileAt } = snapshot.project()
   const isAround = (file: SourceFile | undefined) => file !== undefined && group.unchecked.has(file)
-  const kustomization = deployment.source === 'kustomization' ? kustomizationAt(deployment.path) : undefined
+  const kustomization = target.source === 'kustomization' ? kustomizationAt(target.path) : undefined
   if (kustomization && isAround(snapshot.files.get(kustomization.object.uri))) return []
-  const templates = once(() => [...deployment.files].filter(path => path.includes('templates/')).map(fileAt))
+  const templates = once(() => [...target.files].filter(path => path.includes('templates/')).map(fileAt))
   // A file that is skipped was reported when it was found.
-  return listAllGaps(deployment, snapshot)
+  return listAllGaps(target, snapshot)
     .filter(({ cause }) => cause.type !== 'unread')
     .filter(
       gap =>
@@ -109,7 +107,7 @@ function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): G
     )
 }
 
-function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: OpenGroup, cwd: string): string {
+function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenGroup, cwd: string): string {
   const name = snapshot.nameOf(path)
   const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
   if (source === 'chart' && gap.cause.type === 'dependency') {

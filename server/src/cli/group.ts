@@ -1,19 +1,19 @@
 /** How the files that were read become snapshots. */
 
-import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { CheckOptions } from '../api/problem.ts'
+import type { TargetDefinition } from '../api/target.ts'
 import type { SourceText } from '../api/text.ts'
 import { runSync } from '../base/task.ts'
 import { limitToNewest } from '../kubernetes/version.ts'
 import type { ConfigFile } from '../node/files/configuration.ts'
-import { isSwitchedOn } from '../workspace/deployment.ts'
 import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../workspace/snapshot.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { isSwitchedOn } from '../workspace/target.ts'
 import { describeSearchedPlace } from '../workspace/unlisted.ts'
 import { openUserCache } from './cache.ts'
-import { filterGroupsByDeployment } from './deployment.ts'
 import type { NameObject } from './report.ts'
+import { filterGroupsByTarget } from './target.ts'
 import type { TextFile } from './text-file.ts'
 
 /** Files with the same configuration, which are checked together. */
@@ -25,7 +25,7 @@ export interface FileGroup {
   /** Those of them that nothing is reported about. */
   unchecked: ReadonlySet<SourceFile>
   /** They replace the search. */
-  definitions: readonly DeploymentDefinition[] | undefined
+  definitions: readonly TargetDefinition[] | undefined
   input?: SnapshotSettings['input']
 }
 
@@ -33,8 +33,8 @@ export interface OpenGroup {
   group: FileGroup
   options: CheckOptions
   snapshot: Snapshot
-  /** The name of the only deployment that the command is about. */
-  deployment?: string
+  /** The name of the only target that the command is about. */
+  target?: string
 }
 
 /** `texts` are its files after changes. */
@@ -45,11 +45,11 @@ export function openFileGroup(
 ): OpenGroup {
   const options = resolveCheckOptions(group, given)
   const files = [...texts.map(text => fileOfText(text, options)), ...group.around]
-  const settings = { ...options, deployments: group.definitions, input: group.input, findDownload: openUserCache() }
+  const settings = { ...options, targets: group.definitions, input: group.input, findDownload: openUserCache() }
   return { group, options, snapshot: createSnapshot(files, settings) }
 }
 
-/** All files as one cluster, with the configuration of the first one. The options name the deployment of --deployment. */
+/** All files as one cluster, with the configuration of the first one. The options name the target of --target. */
 export function openGroupsAsCluster(groups: readonly FileGroup[], given: CheckOptions, typed?: string): OpenGroup {
   const files = groups.flatMap(group => group.files)
   const around = groups.flatMap(group => group.around)
@@ -62,13 +62,13 @@ export function openGroupsAsCluster(groups: readonly FileGroup[], given: CheckOp
     unchecked: new Set(groups.flatMap(group => [...group.unchecked])),
     definitions: isSearched ? undefined : groups.flatMap(group => group.definitions ?? foundIn(group, given)),
   }
-  const [opened] = filterGroupsByDeployment([openFileGroup(mergedGroup, given)], typed) as [OpenGroup]
-  return { ...opened, options: { ...opened.options, deployment: opened.deployment } }
+  const [opened] = filterGroupsByTarget([openFileGroup(mergedGroup, given)], typed) as [OpenGroup]
+  return { ...opened, options: { ...opened.options, target: opened.target } }
 }
 
 /** The definitions of one configuration do not replace the search in the files of another. */
-function foundIn(group: FileGroup, given: CheckOptions): DeploymentDefinition[] {
-  const { built, charts } = runSync(openFileGroup(group, given).snapshot.deployments())
+function foundIn(group: FileGroup, given: CheckOptions): TargetDefinition[] {
+  const { built, charts } = runSync(openFileGroup(group, given).snapshot.targets())
   return [
     ...built
       .filter(isSwitchedOn)

@@ -14,7 +14,7 @@ export const IN_PROCESS_OPTIONS = {
   values: { value: 'FILE', multiple: true, isPath: true, description: 'A values file for the chart.' },
   set: { value: 'K=V', multiple: true, description: 'A value for the chart.' },
   release: { value: 'NAME', description: 'The release name of the chart.' },
-  deployment: { value: 'NAME', description: 'Only this entry of "whichrule deployments".' },
+  target: { value: 'NAME', description: 'Only this entry of "whichrule targets".' },
 } as const
 
 export const INPUT_OPTIONS = {

@@ -4,19 +4,19 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { createReader } from '../objects/struct-reader.ts'
 import { isKustomization } from '../workspace/kustomize/kustomization.ts'
 import { parseStream } from '../yaml/stream.ts'
-import { type DeploymentValues, definesDeployment, pathsOrDefault } from './deployment.ts'
+import { definesTarget, pathsOrDefault, type TargetValues } from './target.ts'
 import type { Terminal } from './terminal.ts'
 
 /**
  * Reads "CHART --values FILE" and "CHART -f FILE" as Helm does: if exactly one PATH is a chart, it becomes --helm. A file next
  * to it on the command line counts as values if it is not a manifest.
  */
-export function withNamedChart<Values extends DeploymentValues>(
+export function withNamedChart<Values extends TargetValues>(
   args: { values: Values; positionals: string[] },
   { cwd }: Terminal,
 ): { values: Values; positionals: string[] } {
   const { values, positionals } = args
-  if (definesDeployment(values) || values.deployment !== undefined) return args
+  if (definesTarget(values) || values.target !== undefined) return args
   const [helm, ...others] = pathsOrDefault(positionals).filter(path => existsSync(resolve(cwd, path, 'Chart.yaml')))
   if (helm === undefined || others.length > 0) return args
   const valuesFiles = positionals.filter(path => isValuesFile(resolve(cwd, path)))

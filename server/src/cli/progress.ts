@@ -3,7 +3,7 @@
 import type { Task } from '../base/task.ts'
 import type { Terminal } from './terminal.ts'
 
-export const BUILDING = 'Building deployments'
+export const BUILDING = 'Building targets'
 
 /** `runSync` that shows a title while the task runs. */
 export function runWithProgress<T>(task: Task<T>, title: string, { progress }: Pick<Terminal, 'progress'>): T {

@@ -6,7 +6,6 @@ import { getRequestFiles } from '../workspace/request-files.ts'
 import { CommandError } from './command.ts'
 import { withConcernedChart } from './concerned-chart.ts'
 import type { CliArguments } from './declaration.ts'
-import { expandDeploymentOption, filterGroupsByDeployment } from './deployment.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { reportMissingBases } from './gaps.ts'
 import { openFileGroup, openGroupsAsCluster } from './group.ts'
@@ -27,6 +26,7 @@ import {
   type RequestContext,
   readDistinctRequests,
 } from './requests.ts'
+import { expandTargetOption, filterGroupsByTarget } from './target.ts'
 import type { Terminal } from './terminal.ts'
 
 export const QUESTION_OPTIONS = {
@@ -47,7 +47,7 @@ type Arguments = CliArguments<typeof QUESTION_OPTIONS>
 /** The requests, and everything in the files that can answer them: by configuration (`chosen`), and as one cluster. */
 export async function openQuestions(command: string, args: Arguments, terminal: Terminal) {
   const { values: typed, positionals: paths } = withNamedChart(args, terminal)
-  const named = expandDeploymentOption(typed, terminal)
+  const named = expandTargetOption(typed, terminal)
   const { requests } = named
   const request = (named.request ?? []).map(text => withRequestFlags(text, named))
   const [flag] = listRequestFlags(named)
@@ -71,9 +71,9 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
   const needsMarkers = requests !== undefined || question.analyzers?.includes('rbac') === true
   const { groups } = await readFilesToCheck(folders, terminal, values, given, { ...question, needsMarkers })
   const opened = groups.map(group => openFileGroup(group, given))
-  const chosen = filterGroupsByDeployment(opened, values.deployment)
+  const chosen = filterGroupsByTarget(opened, values.target)
   reportMissingBases(chosen, terminal)
-  const together = chosen.length === 1 && chosen[0] ? chosen[0] : openGroupsAsCluster(groups, given, values.deployment)
+  const together = chosen.length === 1 && chosen[0] ? chosen[0] : openGroupsAsCluster(groups, given, values.target)
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
   const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }
   const parsedTexts = request.map(text => readRequest(text, context, command === 'explain'))

@@ -5,7 +5,6 @@ import { createCompletionCommand, createHelpCommand, versionCommand } from './co
 import { allowCommand } from './commands/allow.ts'
 import { checkCommand } from './commands/check.ts'
 import { coverageCommand } from './commands/coverage.ts'
-import { deploymentsCommand } from './commands/deployments.ts'
 import { diffCommand } from './commands/diff.ts'
 import { downloadCommand } from './commands/download.ts'
 import { explainCommand } from './commands/explain.ts'
@@ -14,6 +13,7 @@ import { permissionsCommand } from './commands/permissions.ts'
 import { reachCommand } from './commands/reach.ts'
 import { rulesCommand } from './commands/rules.ts'
 import { servedCommand } from './commands/served.ts'
+import { targetsCommand } from './commands/targets.ts'
 import { formatCommandHelp, formatProgramHelp } from './help.ts'
 import { createSuggestion, findMistake, formatWithDownload, guessCommand, isUrl } from './near-misses.ts'
 import { extractRequest, joinKubectlCommand } from './request-arguments.ts'
@@ -27,7 +27,7 @@ const COMMANDS: readonly Command[] = [
   permissionsCommand,
   reachCommand,
   coverageCommand,
-  deploymentsCommand,
+  targetsCommand,
   downloadCommand,
   servedCommand,
   rulesCommand,

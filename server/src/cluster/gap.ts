@@ -66,11 +66,11 @@ export type GapNamespaces =
   | { type: 'destination'; name: string }
   /** The files name none, so it is taken to stay in those of the objects around it. */
   | { type: 'nearby'; names: readonly string[] }
-  /** The same, before these are known: it stays with the other objects of its deployment. */
-  | { type: 'deployment' }
+  /** The same, before these are known: it stays with the other objects of its target. */
+  | { type: 'target' }
   | { type: 'all'; except?: string }
 
-export const IN_DEPLOYMENT: GapScope = { namespaces: { type: 'deployment' } }
+export const IN_TARGET: GapScope = { namespaces: { type: 'target' } }
 
 export const IN_ALL_NAMESPACES: GapScope = { namespaces: { type: 'all' } }
 
@@ -104,7 +104,7 @@ function includesNamespace(namespaces: GapNamespaces, name: string): boolean {
       return canBecomeText(namespaces.name, name)
     case 'nearby':
       return namespaces.names.some(nearbyName => canBecomeText(nearbyName, name))
-    case 'deployment':
+    case 'target':
       return true
     case 'all':
       return name !== namespaces.except
@@ -122,7 +122,7 @@ export const mayBeInGap = ({ gaps }: { gaps: readonly Gap[] }, kinds: readonly s
  * The scope of what is installed into a namespace, as far as its name is fixed: "preview-{{number}}" is any that starts
  * with "preview-". If nothing of it is fixed, the result is `fallback`.
  */
-export function scopeOfDestination(namespace: string, fallback = IN_DEPLOYMENT): GapScope {
+export function scopeOfDestination(namespace: string, fallback = IN_TARGET): GapScope {
   const name = maskVariables(namespace)
   const isFixed = /[a-z\d]/.test(name) && isDns1123Label(name.replaceAll(PLACEHOLDER, 'x'))
   return isFixed ? { ...fallback, namespaces: { type: 'destination', name } } : fallback
@@ -154,7 +154,7 @@ export const canBeDownloaded = (gap: Gap): boolean => remoteSourceOf(gap) !== un
 export const listUnknownValues = (gaps: readonly Gap[]): string[] =>
   gaps.flatMap(({ cause }) => (cause.type === 'values' ? cause.title : []))
 
-/** Whether a deployment lacks objects that it should have, and not only what is elsewhere. */
+/** Whether a target lacks objects that it should have, and not only what is elsewhere. */
 export const isBuildError = ({ cause }: Gap): boolean => ['failure', 'rejected', 'limit'].includes(cause.type)
 
 /** The text of the template that fails. */

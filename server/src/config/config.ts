@@ -1,6 +1,6 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
 import type { Preset, Severity } from '../api/problem.ts'
-import type { Deployment } from './deployments.ts'
+import type { Target } from './targets.ts'
 
 /** The name of the configuration file. Only the nearest one applies to a file. */
 export const CONFIG_FILE = '.whichrule.yaml'
@@ -17,7 +17,7 @@ export interface Config {
   /** The names that the label-permission webhook uses, if they are not those of SD-EWAN. */
   bucketPermission?: Partial<BucketPermission>
   /** By name. Paths are relative to the configuration file's folder. */
-  deployments?: Record<string, Deployment>
+  targets?: Record<string, Target>
   /** Requests that audit coverage also lists, by title. */
   operations?: Record<string, readonly string[]>
   /** Globs relative to the configuration file's folder (ignore.ts). */

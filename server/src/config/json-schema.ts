@@ -2,8 +2,8 @@ import { formatMinor, NEWEST, OLDEST } from '../kubernetes/version.ts'
 import { PRESETS } from '../rules/presets.ts'
 import type { RulePage } from '../rules/rule-page.ts'
 import { CONFIG_FILE, type Config, RULE_SETTINGS } from './config.ts'
-import { DEPLOYMENT_EXAMPLES } from './deployments.ts'
 import { settings } from './settings.ts'
+import { TARGET_EXAMPLES } from './targets.ts'
 
 /** JSON Schema (draft 7) of the configuration file, for editors. It describes what settings.ts accepts. */
 export function buildConfigSchema(rules: readonly RulePage[]): object {
@@ -30,8 +30,8 @@ const describeRuleKey = ({ docs, preset, severity }: RulePage): string =>
 
 const VERSION = 'v?1\\.[0-9]{1,3}(\\.[0-9]{1,4})?'
 
-const DEPLOYMENT_KEYS = Object.fromEntries(
-  Object.entries(DEPLOYMENT_EXAMPLES).map(([key, example]) => [
+const TARGET_KEYS = Object.fromEntries(
+  Object.entries(TARGET_EXAMPLES).map(([key, example]) => [
     key,
     typeof example === 'string'
       ? { type: ['string', 'null'], minLength: 1, examples: [example] }
@@ -72,9 +72,9 @@ function valueSchemas(rules: readonly RulePage[]): { [K in keyof Config]-?: obje
         },
       },
     },
-    deployments: {
+    targets: {
       type: ['object', 'null'],
-      additionalProperties: { type: ['object', 'null'], additionalProperties: false, properties: DEPLOYMENT_KEYS },
+      additionalProperties: { type: ['object', 'null'], additionalProperties: false, properties: TARGET_KEYS },
     },
     operations: {
       type: ['object', 'null'],

@@ -8,10 +8,10 @@ import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { describeUnknownPreset, isPreset } from '../rules/presets.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { type Config, RULE_SETTINGS, type RuleSetting } from './config.ts'
-import { readDeploymentSetting } from './deployments.ts'
 import { expandGlobAlternatives } from './glob.ts'
 import { readTextSettings } from './read-texts.ts'
 import { invalidSetting, type Located, type SettingContext, unknownKeyFinding } from './reading.ts'
+import { readTargetSetting } from './targets.ts'
 
 /** One key of the configuration: its description, and how its value is read. */
 export interface Setting<T> {
@@ -47,10 +47,10 @@ export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> 
       'The names that the label-permission webhook uses: the annotation of roles, the label, and the API group and resources (plurals) that it guards. Default: those of the SD-EWAN operator of Akraino ICN.',
     read: (value, reading) => readTextSettings<BucketPermission>(value, reading, BUCKET_EXAMPLES),
   },
-  deployments: {
+  targets: {
     description:
-      'The deployments that problems and answers are about, by name. They replace the search for kustomizations and charts. Each is a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
-    read: (value, reading) => readMap(value, reading, (_, setting) => readDeploymentSetting(setting, reading)),
+      'The targets that problems and answers are about, by name. They replace the search for kustomizations and charts. Each is a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
+    read: (value, reading) => readMap(value, reading, (_, setting) => readTargetSetting(setting, reading)),
   },
   operations: {
     description:

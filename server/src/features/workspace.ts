@@ -16,10 +16,10 @@ import { allowInputs } from './allow/allow.ts'
 import { withPermissionFixes } from './allow/permission-fix.ts'
 import { checkSnapshot } from './check/diagnostics.ts'
 import { diffSnapshots } from './diff/diff.ts'
-import { listDeployments } from './query/deployments.ts'
 import { explainInput } from './query/explain.ts'
 import { listHoldersOfInput, listPermissions } from './query/permissions.ts'
 import { listConnections } from './query/reach.ts'
+import { listTargets } from './query/targets.ts'
 
 /**
  * Opens files for any number of questions. Each file is read when a question first needs it, and only once. Of several files
@@ -47,7 +47,7 @@ function createWorkspaceApi(snapshot: Snapshot, defaults: WorkspaceOptions): Wor
       const file = text === undefined ? undefined : fileOfText({ uri, text }, defaults)
       return createWorkspaceApi(snapshot.withFiles([[uri, file]]), defaults)
     },
-    deployments: () => runSync(listDeployments(snapshot, defaults)),
+    targets: () => runSync(listTargets(snapshot, defaults)),
     check: given => {
       const options = { ...defaults, ...given }
       return withPermissionFixes(checkSnapshot(snapshot, options), snapshot, options)

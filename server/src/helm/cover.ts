@@ -65,7 +65,11 @@ export function* coverStatements(
   const renderings = new Map<string, CoveringValues>()
   const unreached: PlacedStatement[] = []
   const undecided: PlacedStatement[] = []
-  const addRendering = (assignments: readonly Assignment[], targetStatement: PlacedStatement, enablesTarget: boolean) => {
+  const addRendering = (
+    assignments: readonly Assignment[],
+    targetStatement: PlacedStatement,
+    enablesTarget: boolean,
+  ) => {
     const set = assignments.map(formatAssignment)
     const rendering = renderings.get(set.join()) ?? {
       set,
@@ -81,7 +85,9 @@ export function* coverStatements(
 
   for (const { targetStatement, needsBothBranches, isOptional = false } of goals) {
     // The statements of one branch would all repeat the same search.
-    const isHopeless = unreached.some(failed => failed.file === targetStatement.file && isSameBranch(failed, targetStatement))
+    const isHopeless = unreached.some(
+      failed => failed.file === targetStatement.file && isSameBranch(failed, targetStatement),
+    )
     const hasRoom = renderings.size < INPUT_LIMITS.alternatives
     const path = graph.pathTo(targetStatement)
     const trace = createTrace(chart, release, repository, search)
@@ -129,7 +135,11 @@ const extensionsOf = (assignments: readonly Assignment[], alternatives: readonly
     .map(alternative => [...assignments, alternative])
 
 /** A best-first search. It goes on from the values that pass the most conditions on the way, and of these from the fewest. */
-function* reach(targetStatement: Statement, { templates, branches }: PathToStatement, trace: Trace): Task<Attempt | undefined> {
+function* reach(
+  targetStatement: Statement,
+  { templates, branches }: PathToStatement,
+  trace: Trace,
+): Task<Attempt | undefined> {
   const queue: { assignments: readonly Assignment[]; progress: number }[] = [{ assignments: [], progress: 0 }]
   for (let tries = 0; tries < INPUT_LIMITS.alternatives; tries++) {
     const next = queue.sort((a, b) => b.progress - a.progress || a.assignments.length - b.assignments.length).shift()

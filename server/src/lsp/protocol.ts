@@ -1,11 +1,11 @@
 import { NotificationType, RequestType, type WorkDoneProgressParams } from 'vscode-languageserver'
-import type { DeploymentDefinition, DeploymentSummary } from '../api/deployment.ts'
 import type { Explanation } from '../api/explanation.ts'
 import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
+import type { TargetDefinition, TargetSummary } from '../api/target.ts'
 import type { Position, Range, TextEdit } from '../api/text.ts'
 import type { Questions } from '../features/editor/questions/at-position.ts'
-import type { DeploymentFollowUp, FollowUp } from '../features/editor/questions/follow-ups.ts'
+import type { FollowUp, TargetFollowUp } from '../features/editor/questions/follow-ups.ts'
 import type { Overall } from '../features/query/overall.ts'
 import type { LogWords } from '../node/audit-log/words.ts'
 import type { Block } from '../output/diff/plan.ts'
@@ -27,7 +27,7 @@ export type ExplainResult = Answers | { problem: RequestProblem } | null
 export interface Answers extends Overall {
   request: Request[]
   answers: { title: string; explanations: TitledExplanation[] }[]
-  followUps?: (FollowUp | DeploymentFollowUp)[]
+  followUps?: (FollowUp | TargetFollowUp)[]
 }
 
 export type { Page, Question } from '../analyzers/editing.ts'
@@ -106,7 +106,7 @@ export const PermissionsRequest = new RequestType<
   void
 >('whichrule/permissions')
 
-/** The service accounts ("shop/web"), users and groups that the deployment of a file names. */
+/** The service accounts ("shop/web"), users and groups that the target of a file names. */
 export type SubjectsResult = { kind: string; name: string }[]
 
 export const SubjectsRequest = new RequestType<InFile, SubjectsResult, void>('whichrule/subjects')
@@ -140,7 +140,7 @@ export interface ReachPicture {
   lists: ReachList[]
   notes: string[]
   /** Which files were read, and with which assumptions. */
-  deploymentNotes: string[]
+  targetNotes: string[]
   needsDownload?: true
 }
 
@@ -151,7 +151,7 @@ export interface ReachOverview {
   /** The sentence about all pairs without a row. */
   denied: string
   notes: string[]
-  deploymentNotes: string[]
+  targetNotes: string[]
   needsDownload?: true
 }
 
@@ -279,20 +279,18 @@ export const DocumentInfoRequest = new RequestType<{ textDocument: { uri: string
 type InFile<T = unknown> = { textDocument: { uri: string } } & T
 
 /** A name of the configuration, a definition with URIs in place of paths, or a context of kubectl. */
-export type DeploymentChoice = DeploymentDefinition & { context?: string | undefined }
+export type TargetChoice = TargetDefinition & { context?: string | undefined }
 
-export interface DeploymentOffer {
-  source: 'configuration' | 'cluster' | Exclude<DeploymentSummary['source'], 'files' | 'output'>
+export interface TargetOffer {
+  source: 'configuration' | 'cluster' | Exclude<TargetSummary['source'], 'files' | 'output'>
   title: string
-  /** For a deployment that the configuration names, it lists the folder and values files, or the context. */
+  /** For a target that the configuration names, it lists the folder and values files, or the context. */
   description?: string
-  choice: DeploymentChoice
+  choice: TargetChoice
 }
 
 /** What can be selected for a file. With `clusters`, kubectl runs to list its contexts. */
-export const DeploymentsRequest = new RequestType<InFile<{ clusters?: boolean }>, DeploymentOffer[], void>(
-  'whichrule/deployments',
-)
+export const TargetsRequest = new RequestType<InFile<{ clusters?: boolean }>, TargetOffer[], void>('whichrule/targets')
 
 /** The URIs of the files that may have values for a chart. */
 export const ValuesFilesRequest = new RequestType<InFile<{ helm: string }>, string[], void>('whichrule/valuesFiles')
@@ -304,21 +302,21 @@ export const ValuesFilesRequest = new RequestType<InFile<{ helm: string }>, stri
 export type SelectResult = { unread: string[] } | { problem: string } | null
 
 /**
- * From now on, answers in the file and its related files are about this deployment. With null, they are about the open
- * file's deployment again.
+ * From now on, answers in the file and its related files are about this target. With null, they are about the open
+ * file's target again.
  */
-export const SelectDeploymentRequest = new RequestType<InFile<{ choice: DeploymentChoice | null }>, SelectResult, void>(
-  'whichrule/selectDeployment',
+export const SelectTargetRequest = new RequestType<InFile<{ choice: TargetChoice | null }>, SelectResult, void>(
+  'whichrule/selectTarget',
 )
 
 /** What the answers in a file are about. */
-export interface CurrentDeployment {
+export interface CurrentTarget {
   /** Empty for plain files. */
   names: string[]
-  /** It is true if the user has selected the deployment, and false if it follows from the open file. */
+  /** It is true if the user has selected the target, and false if it follows from the open file. */
   isSelected: boolean
-  /** Absent unless there is exactly one deployment. */
-  choice?: DeploymentChoice | undefined
+  /** Absent unless there is exactly one target. */
+  choice?: TargetChoice | undefined
   assumptions: string[]
   gaps: string[]
   /** The URI of the file's .whichrule.yaml, even if it does not exist yet. */
@@ -327,16 +325,14 @@ export interface CurrentDeployment {
   objectsUri?: string
 }
 
-export const CurrentDeploymentRequest = new RequestType<InFile, CurrentDeployment | null, void>(
-  'whichrule/currentDeployment',
-)
+export const CurrentTargetRequest = new RequestType<InFile, CurrentTarget | null, void>('whichrule/currentTarget')
 
 /** The text of a configuration after a choice with a name is added to it; null if it has a syntax error. */
-export const SaveDeploymentRequest = new RequestType<
-  InFile<{ choice: DeploymentChoice; text: string }>,
+export const SaveTargetRequest = new RequestType<
+  InFile<{ choice: TargetChoice; text: string }>,
   { text: string } | null,
   void
->('whichrule/saveDeployment')
+>('whichrule/saveTarget')
 
 /** The scheme of the URI of a cluster's objects, which the client shows. */
 export const RENDERED_SCHEME = 'whichrule'
@@ -351,7 +347,7 @@ export interface CheckWorkspaceResult {
   informational: number
   /** `reason`: "it is larger than 100 MB" */
   unread: { uri: string; reason: string }[]
-  /** The deployments with objects that could not be built. */
+  /** The targets with objects that could not be built. */
   incomplete: { name: string; gaps: string[] }[]
   /** Further files were not even listed. */
   hasTooManyFiles: boolean
@@ -376,7 +372,7 @@ export interface MissingSource {
   host: string
 }
 
-/** Lists what the workspace's deployments lack, and contacts nothing. */
+/** Lists what the workspace's targets lack, and contacts nothing. */
 export const MissingSourcesRequest = new RequestType<WorkDoneProgressParams, MissingSource[], void>(
   'whichrule/missingSources',
 )
@@ -401,7 +397,7 @@ export interface FailedDownload {
 }
 
 /**
- * Runs Helm, kubectl and Git to get the remote sources that the workspace's deployments lack. They contact the servers
+ * Runs Helm, kubectl and Git to get the remote sources that the workspace's targets lack. They contact the servers
  * that the files name, so a client must only send it if the user asks for it and trusts the workspace.
  */
 export const DownloadRequest = new RequestType<DownloadParams, DownloadResult, void>('whichrule/download')
@@ -415,7 +411,7 @@ export interface DownloadCapabilities {
 /** A client can open a downloaded file under this scheme in place of "file". */
 export const DOWNLOAD_SCHEME = 'whichrule-download'
 
-/** Sent to the extension after files that are not open, downloads, settings or the selected deployment have changed. */
+/** Sent to the extension after files that are not open, downloads, settings or the selected target have changed. */
 export const AnswersChangedNotification = new NotificationType<Record<string, never>>('whichrule/answersChanged')
 
 /** Sent by a server without a file system, to a client whose initializationOptions contain `files: true`. */

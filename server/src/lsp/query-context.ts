@@ -1,15 +1,15 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { Task } from '../base/task.ts'
-import { isChart, isFileOfChart } from '../workspace/charts/chart-deployment.ts'
-import { type OpenDeployment, openDeployment } from '../workspace/choice/open-deployment.ts'
-import type { Deployment } from '../workspace/deployment.ts'
+import { isChart, isFileOfChart } from '../workspace/charts/chart-target.ts'
+import { type OpenTarget, openTarget } from '../workspace/choice/open-target.ts'
 import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { snapshotForDeployment } from '../workspace/snapshot.ts'
-import { deploymentOptionForFiles } from './selection.ts'
+import { snapshotForTarget } from '../workspace/snapshot.ts'
+import type { Target } from '../workspace/target.ts'
+import { targetOptionForFiles } from './selection.ts'
 import type { OpenText } from './session.ts'
 
-/** What a question in a file is about: the selected deployment, or else those that contain the file. */
+/** What a question in a file is about: the selected target, or else those that contain the file. */
 export interface QueryContext {
   snapshot: Snapshot
   options: CheckOptions & { openFile?: string }
@@ -29,52 +29,52 @@ export async function awaitQueryContext(text: OpenText): Promise<QueryContext> {
 /** Returns the context in a snapshot without waiting. A selected live cluster is ignored. */
 export function currentQueryContext({ session, uri, options }: OpenText, snapshot: Snapshot): QueryContext {
   const { choice } = session.selections.selectionFor(uri) ?? {}
-  const deployment = deploymentOptionForFiles(choice, snapshot)
+  const target = targetOptionForFiles(choice, snapshot)
   return {
-    snapshot: snapshotForDeployment(snapshot, { deployment }),
-    options: { ...options, deployment, openFile: uri },
+    snapshot: snapshotForTarget(snapshot, { target }),
+    options: { ...options, target, openFile: uri },
   }
 }
 
 /**
- * Finds the deployment that the lenses, hints and links in a chart's file are about. A template has to be rendered
+ * Finds the target that the lenses, hints and links in a chart's file are about. A template has to be rendered
  * before its objects have names. Returns undefined for other files, because their text already has the names.
  */
-export function* openChartDeployment(text: OpenText): Task<OpenDeployment | undefined> {
+export function* openChartTarget(text: OpenText): Task<OpenTarget | undefined> {
   const { session, uri, options, fileContext } = text
   const path = resolvePath(uri)
   if (fileContext.isIncomplete || fileContext.snapshot.project().charts.folders.size === 0) return undefined
   const { snapshot } = session.workspace.current(uri)
   const context = currentQueryContext(text, snapshot)
-  const hasSelection = context.options.deployment !== undefined
-  const { charts } = yield* context.snapshot.deployments()
+  const hasSelection = context.options.target !== undefined
+  const { charts } = yield* context.snapshot.targets()
   const isInChartFolder = snapshot.project().charts.isOfChart(path)
   // A values file can be outside of the chart's folder.
   const isUsedByChart = isInChartFolder || charts.some(chart => isFileOfChart(chart, path))
   if (!isUsedByChart && !hasSelection) return undefined
-  const selected = yield* openDeployment(context.snapshot, context.options)
-  // If the selected deployment does not contain the file, the deployment that does is used instead.
+  const selected = yield* openTarget(context.snapshot, context.options)
+  // If the selected target does not contain the file, the target that does is used instead.
   const containsFile = !hasSelection || selected.chosen.some(({ files }) => files.has(path))
-  const deployment = containsFile ? selected : yield* openDeployment(snapshot, { ...options, openFile: uri })
-  return isInChartFolder || deployment.chosen.some(isChart) ? deployment : undefined
+  const target = containsFile ? selected : yield* openTarget(snapshot, { ...options, openFile: uri })
+  return isInChartFolder || target.chosen.some(isChart) ? target : undefined
 }
 
 /**
- * Finds the deployment of a file if kustomize adds a name prefix or suffix to its objects, or if downloads add objects.
+ * Finds the target of a file if kustomize adds a name prefix or suffix to its objects, or if downloads add objects.
  * The text of the files shows neither.
  */
-export function* deploymentWithOtherNames(text: OpenText): Task<OpenDeployment | undefined> {
+export function* targetWithOtherNames(text: OpenText): Task<OpenTarget | undefined> {
   const { uri, options, fileContext } = text
   if (fileContext.isIncomplete) return undefined
   const { snapshot } = fileContext
-  const { built } = yield* snapshot.deployments()
+  const { built } = yield* snapshot.targets()
   const isDownloaded = (path: string) => snapshot.project().fileAt(path)?.download !== undefined
-  const deployments = built.filter(({ files }) => files.has(resolvePath(uri)))
-  const hasDownloads = deployments.some(({ files }) => [...files].some(isDownloaded))
-  return hasDownloads || deployments.some(hasRenamedObjects)
-    ? yield* openDeployment(snapshot, { ...options, openFile: uri })
+  const targets = built.filter(({ files }) => files.has(resolvePath(uri)))
+  const hasDownloads = targets.some(({ files }) => [...files].some(isDownloaded))
+  return hasDownloads || targets.some(hasRenamedObjects)
+    ? yield* openTarget(snapshot, { ...options, openFile: uri })
     : undefined
 }
 
-const hasRenamedObjects = ({ resources }: Deployment): boolean =>
+const hasRenamedObjects = ({ resources }: Target): boolean =>
   resources.some(({ prefixes, suffixes }) => prefixes !== '' || suffixes !== '')

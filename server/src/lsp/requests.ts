@@ -25,7 +25,7 @@ export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
 
 /**
  * How long a request waits for the related files. With `current files`, the default, it waits for a pause in typing,
- * and until their deployments are built. With `recent files`, it uses the previous build if a new one has to wait.
+ * and until their targets are built. With `recent files`, it uses the previous build if a new one has to wait.
  * With `own text`, it never waits. With `finished text`, it also waits until typing is finished, so that the editor
  * keeps the previous answer while a line is half-typed.
  */
@@ -180,7 +180,7 @@ function findDocument({ documents }: Session, uri: string): OpenDocument | undef
   return documents.get(uri) ?? (isConfigurationUri(uri) ? emptyDocument : undefined)
 }
 
-/** Returns whether the deployments are built for the current files. */
+/** Returns whether the targets are built for the current files. */
 async function buildRelatedFiles(
   workspace: Workspace,
   uri: string,

@@ -1,16 +1,17 @@
-/** The deployment that the user has selected, and what it means for a file. */
-import type { DeploymentDefinition } from '../api/deployment.ts'
+/** The target that the user has selected, and what it means for a file. */
+
 import type { ExplainOptions } from '../api/explanation.ts'
+import type { TargetDefinition } from '../api/target.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { runSync } from '../base/task.ts'
-import { isFileOfChart } from '../workspace/charts/chart-deployment.ts'
+import { isFileOfChart } from '../workspace/charts/chart-target.ts'
 import { folderPath, resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import { editedFile } from '../workspace/source-file.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { ClusterObjects, Environment } from './environment.ts'
 import type { Workspace } from './files/workspace.ts'
-import { type DeploymentChoice, RENDERED_SCHEME } from './protocol.ts'
+import { RENDERED_SCHEME, type TargetChoice } from './protocol.ts'
 
 /** What a cluster had when it was selected. */
 export interface LiveCluster extends ClusterObjects {
@@ -19,7 +20,7 @@ export interface LiveCluster extends ClusterObjects {
 }
 
 export interface Selected {
-  choice: DeploymentChoice
+  choice: TargetChoice
   cluster?: LiveCluster | undefined
 }
 
@@ -27,17 +28,17 @@ export interface Selections {
   /** A choice applies to the files that are related to the one in which it was made. */
   selectionFor(uri: string): Selected | undefined
   /**
-   * Without a choice, answers are about the open file's deployment again. Rejects if a cluster cannot be read, and then
+   * Without a choice, answers are about the open file's target again. Rejects if a cluster cannot be read, and then
    * nothing changes.
    */
-  select(uri: string, choice: DeploymentChoice | undefined, signal: AbortSignal): Promise<void>
+  select(uri: string, choice: TargetChoice | undefined, signal: AbortSignal): Promise<void>
 }
 
 /**
- * Creates the store for the deployment that the user has selected. There is only one selection, so a new one replaces
+ * Creates the store for the target that the user has selected. There is only one selection, so a new one replaces
  * the previous one.
  */
-export function createDeploymentSelections(host: Environment, workspace: Workspace): Selections {
+export function createTargetSelections(host: Environment, workspace: Workspace): Selections {
   let selected: (Selected & { uri: string }) | undefined
   // The workspace forgets the selected values files whenever it is read again.
   workspace.onListed(() => selected && void workspace.addValues(selected.uri, selected.choice.values ?? []))
@@ -83,38 +84,30 @@ async function readCluster(
 }
 
 /**
- * Converts a choice to the option `deployment` of a question. Returns undefined if there is no choice, if it is a live
- * cluster, or if the files no longer have the deployment.
+ * Converts a choice to the option `target` of a question. Returns undefined if there is no choice, if it is a live
+ * cluster, or if the files no longer have the target.
  */
-export function deploymentOptionForFiles(
-  choice: DeploymentChoice | undefined,
-  snapshot: Snapshot,
-): ExplainOptions['deployment'] {
+export function targetOptionForFiles(choice: TargetChoice | undefined, snapshot: Snapshot): ExplainOptions['target'] {
   if (!choice || choice.context !== undefined) return undefined
   const { name, kustomize, helm } = choice
-  if (name !== undefined)
-    return snapshot.settings.deployments?.some(deployment => deployment.name === name) ? name : undefined
+  if (name !== undefined) return snapshot.settings.targets?.some(target => target.name === name) ? name : undefined
   if (helm !== undefined) return snapshot.project().charts.folders.has(folderPath(helm)) ? choice : undefined
   const path = folderPath(kustomize ?? '')
-  // A known overlay is selected by its name, which keeps the other deployments of its cluster in the answer.
-  if (runSync(snapshot.deployments()).built.some(deployment => deployment.path === path)) return snapshot.nameOf(path)
-  // A configuration that lists deployments hides the others, but the user can still select one of them.
-  const deployments = runSync(snapshot.withDefinitions(undefined).deployments()).built
-  return deployments.some(deployment => deployment.path === path) ? choice : undefined
+  // A known overlay is selected by its name, which keeps the other targets of its cluster in the answer.
+  if (runSync(snapshot.targets()).built.some(target => target.path === path)) return snapshot.nameOf(path)
+  // A configuration that lists targets hides the others, but the user can still select one of them.
+  const targets = runSync(snapshot.withDefinitions(undefined).targets()).built
+  return targets.some(target => target.path === path) ? choice : undefined
 }
 
 /**
  * Returns the snapshot in which the file at `uri` is checked. The files of a selected chart are also checked with its
- * values and release name. Others keep their own deployments.
+ * values and release name. Others keep their own targets.
  */
-export function snapshotWithDeployment(
-  choice: DeploymentDefinition | undefined,
-  snapshot: Snapshot,
-  uri: string,
-): Snapshot {
-  // A deployment with a name comes from .whichrule.yaml, so the snapshot already has it.
+export function snapshotWithTarget(choice: TargetDefinition | undefined, snapshot: Snapshot, uri: string): Snapshot {
+  // A target with a name comes from .whichrule.yaml, so the snapshot already has it.
   if (choice?.helm === undefined || choice.name !== undefined) return snapshot
   const withSelectedChart = snapshot.withDefinitions([choice])
-  const { charts } = runSync(withSelectedChart.deployments())
+  const { charts } = runSync(withSelectedChart.targets())
   return charts.some(chart => isFileOfChart(chart, resolvePath(uri))) ? withSelectedChart : snapshot
 }

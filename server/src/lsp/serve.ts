@@ -5,8 +5,8 @@ import { buildServerCapabilities } from './capabilities.ts'
 import type { Environment } from './environment.ts'
 import { handleNotifications } from './notifications.ts'
 import { type DownloadCapabilities, WalkthroughDiffRequest } from './protocol.ts'
-import { registerDeploymentRequests } from './questions/deployments.ts'
 import { handleWalkthroughDiff } from './questions/diff.ts'
+import { registerTargetRequests } from './questions/targets.ts'
 import { createRequestRouter, createResponseError } from './requests.ts'
 import { type ConnectionState, createServerSession } from './session.ts'
 
@@ -21,7 +21,7 @@ export function serveLanguageClient(connection: Connection, host: Environment): 
     const requests = createRequestRouter(connection, session, lifecycle)
     registerFileRequests(requests, session)
     requests.answer(WalkthroughDiffRequest, (_, token) => handleWalkthroughDiff(session, token))
-    registerDeploymentRequests(requests, session, handleNotifications(connection, session).refreshAll)
+    registerTargetRequests(requests, session, handleNotifications(connection, session).refreshAll)
     return {
       capabilities: { ...buildServerCapabilities(session.client), ...downloadCapabilities(host) },
       serverInfo: { name: 'whichrule', version: manifest.version },

@@ -18,7 +18,7 @@ import { type Workspace, watchWorkspace } from './files/workspace.ts'
 import { isObject, readItemUris } from './params.ts'
 import { createProgressReporter, type Progress } from './progress.ts'
 import { createSettingsScopes, type FileSettings, type Scopes } from './scopes.ts'
-import { createDeploymentSelections, type Selections } from './selection.ts'
+import { createTargetSelections, type Selections } from './selection.ts'
 
 /** The state of the connection. */
 export interface ConnectionState {
@@ -85,7 +85,7 @@ export function createServerSession(connection: Connection, host: Environment, p
   const list = files && createLimitedFileLister(files, connection, areFilesFromClient)
   const downloadCache = watchDownloadCache(host.downloads)
   const workspace = watchWorkspace({ host, list, documents, progress, downloadCache })
-  const selections = createDeploymentSelections(host, workspace)
+  const selections = createTargetSelections(host, workspace)
   const baselines = createBaselines()
   const scopes = createSettingsScopes({
     workspace,

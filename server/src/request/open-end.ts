@@ -125,7 +125,7 @@ function listCandidates(
   const [pod] = first?.cutOff ?? []
   if (!first || !pod) {
     const titles = candidates.map(({ destination }) => destination.title)
-    const unread = hasGaps ? ' Some deployments have gaps, whose workloads are not known.' : ''
+    const unread = hasGaps ? ' Some targets have gaps, whose workloads are not known.' : ''
     return `The error does not name its source, and no workload in the files is cut off from ${listFirstNames(titles)}.${unread} Enter "NAMESPACE/POD -> ${titles[0]}".`
   }
   const lists = blocked.map(

@@ -8,13 +8,13 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { createReader } from '../objects/struct-reader.ts'
 import type { MeantUser } from '../request/user.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { type InstallableChart, toReleaseChoice } from './charts/chart-deployment.ts'
+import { type InstallableChart, toReleaseChoice } from './charts/chart-target.ts'
 import { chooseRelease } from './choice/releases.ts'
 import { type DeclaredSubject, findMatches } from './choice/subjects.ts'
-import type { Deployment } from './deployment.ts'
-import { isEntryPoint, isSwitchedOn } from './deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
+import type { Target } from './target.ts'
+import { isEntryPoint, isSwitchedOn } from './target.ts'
 
 /**
  * Resolves the name after --as to a full user name. A short name means a service account, unless a binding or an audit
@@ -52,16 +52,15 @@ function listUserNames({ kind, root, path }: KubernetesObject): string[] {
 }
 
 /**
- * Charts are only rendered if no other deployment has the account. This is a heuristic: of several charts, only those whose
+ * Charts are only rendered if no other target has the account. This is a heuristic: of several charts, only those whose
  * name is a part of the account's name are tried, because with a free release name any chart would fit any account.
  */
 function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredSubject[]> {
-  const { built: deployments, charts } = yield* snapshot.deployments()
+  const { built: targets, charts } = yield* snapshot.targets()
   const subject = { type: 'account', name } as const
-  const accountsIn = (deployments: readonly Deployment[]) =>
-    deployments.flatMap(deployment => findMatches(subject, deployment))
-  const ofEntryPoints = accountsIn(deployments.filter(isEntryPoint).filter(isSwitchedOn))
-  const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(deployments.filter(isSwitchedOn))
+  const accountsIn = (targets: readonly Target[]) => targets.flatMap(target => findMatches(subject, target))
+  const ofEntryPoints = accountsIn(targets.filter(isEntryPoint).filter(isSwitchedOn))
+  const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(targets.filter(isSwitchedOn))
   if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
   const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
   const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isSpelled(chart))

@@ -87,7 +87,7 @@ export function createAcceptedBaseline(texts: readonly SourceText[], options: Fe
 }
 
 /**
- * The key by which a policy is found in the baseline. It uses the names in the file, because a deployment can give an
+ * The key by which a policy is found in the baseline. It uses the names in the file, because a target can give an
  * object another namespace. undefined without a name: such an object is always new.
  */
 function identifyPolicy({ document, path, kind: written }: KubernetesObject, analyzer: Analyzer): string | undefined {

@@ -1,4 +1,4 @@
-/** What the rules run on: each object as each deployment builds it, with the clusters that it is compared with. */
+/** What the rules run on: each object as each target builds it, with the clusters that it is compared with. */
 
 import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
@@ -10,27 +10,27 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { listSelectorAdditions } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
-import { isChart, isFileOfChart, type ReleaseChoice, toReleaseChoice } from './charts/chart-deployment.ts'
+import { isChart, isFileOfChart, type ReleaseChoice, toReleaseChoice } from './charts/chart-target.ts'
 import { type CheckedRelease, listCheckedReleases } from './charts/checked-release.ts'
 import { isAsWritten } from './choice/chosen-cluster.ts'
 import type { Cluster } from './cluster.ts'
-import type { Deployment } from './deployment.ts'
-import { isEntryPoint, isSwitchedOn } from './deployment.ts'
 import { findApplicationObjects } from './gitops/read-applications.ts'
 import { hasPatchDirective } from './kustomize/directives.ts'
 import { type Resource, readObjectName } from './kustomize/resource.ts'
 import type { Snapshot } from './snapshot.ts'
 import { listDocumentObjects } from './source-file.ts'
+import type { Target } from './target.ts'
+import { isEntryPoint, isSwitchedOn } from './target.ts'
 
 export interface BuiltObject {
   object: KubernetesObject
-  /** The path of its deployment; undefined in a plain file. */
+  /** The path of its target; undefined in a plain file. */
   overlay: string | undefined
-  /** If its deployment is a chart. */
+  /** If its target is a chart. */
   release?: CheckedRelease
-  /** Its own deployment. Only these objects can contradict it. All plain files that can share a cluster count as one. */
-  deploymentCluster(): Cluster
-  /** With all deployments that can share a cluster with it. Only what these also lack is missing. */
+  /** Its own target. Only these objects can contradict it. All plain files that can share a cluster count as one. */
+  targetCluster(): Cluster
+  /** With all targets that can share a cluster with it. Only what these also lack is missing. */
   shared(): Cluster
   /** The widest cluster: it also has all charts, which are rendered for this. Gaps that name no namespace are left out. */
   withCharts(): Task<Cluster>
@@ -43,7 +43,7 @@ export function* findBuiltObjects(
   options: CheckOptions,
 ): Task<BuiltObject[]> {
   const path = snapshot.files.get(source.uri)?.path ?? ''
-  const { charts, includedCharts, grouped } = yield* snapshot.deployments()
+  const { charts, includedCharts, grouped } = yield* snapshot.targets()
   yield* grouped()
   const choice = toReleaseChoice(options)
   // What includes a chart can switch off a policy that its other users get.
@@ -51,14 +51,14 @@ export function* findBuiltObjects(
     [...charts, ...includedCharts].filter(chart => isFileOfChart(chart, path)),
     chart => listCheckedReleases(chart, choice, path),
   )
-  const { deployment: name } = options
+  const { target: name } = options
   return snapshot
     .memo(createBuiltObjectFinder)(source, releases, choice)
     .filter(({ overlay }) => typeof name !== 'string' || overlay === undefined || snapshot.nameOf(overlay) === name)
 }
 
-/** For each document, the resources of a deployment that have a value from it. */
-const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
+/** For each document, the resources of a target that have a value from it. */
+const resourcesByDocument = memoizeByObject(({ resources }: Target) =>
   groupBy(
     resources.flatMap(resource => {
       // A patch can be written in an object that is patched itself.
@@ -84,25 +84,25 @@ const listSelectorChanges = (object: KubernetesObject): KubernetesObject[] =>
 type SwitchedOn = boolean | string
 
 /** Whether a gap says which namespaces it concerns. */
-const hasPlace = ({ scope }: Gap): boolean => scope.namespaces.type !== 'deployment'
+const hasPlace = ({ scope }: Gap): boolean => scope.namespaces.type !== 'target'
 
 /** `isWide` leaves out the gaps without a place. One remote resource anywhere would otherwise hide everything that is missing. */
-type ReadCluster = (deployments: readonly Deployment[], switchedOn?: SwitchedOn, isWide?: boolean) => Cluster
+type ReadCluster = (targets: readonly Target[], switchedOn?: SwitchedOn, isWide?: boolean) => Cluster
 
 /**
- * Reads the cluster of some deployments. Equal requests get the same cluster, so that rules share what they have
+ * Reads the cluster of some targets. Equal requests get the same cluster, so that rules share what they have
  * computed for it.
  */
-function createClusterCache(snapshot: Snapshot, built: readonly Deployment[], layout: Reuse): ReadCluster {
-  const numbers = new Map(built.map((deployment, i) => [deployment, i]))
-  const numberOf = (deployment: Deployment) => numbers.get(deployment) ?? numbers.set(deployment, numbers.size).size - 1
+function createClusterCache(snapshot: Snapshot, built: readonly Target[], layout: Reuse): ReadCluster {
+  const numbers = new Map(built.map((target, i) => [target, i]))
+  const numberOf = (target: Target) => numbers.get(target) ?? numbers.set(target, numbers.size).size - 1
   const clusters = new Map<string, Cluster>()
-  return (deployments, switchedOn = true, isWide = false) => {
-    const allGaps = deployments.flatMap(deployment => deployment.gaps)
+  return (targets, switchedOn = true, isWide = false) => {
+    const allGaps = targets.flatMap(target => target.gaps)
     const gaps = isWide ? allGaps.filter(hasPlace) : allGaps
-    const key = JSON.stringify([deployments.map(numberOf), switchedOn, gaps.length])
+    const key = JSON.stringify([targets.map(numberOf), switchedOn, gaps.length])
     const read = () => {
-      const objects = listObjects(deployments, switchedOn)
+      const objects = listObjects(targets, switchedOn)
       return isAsWritten(snapshot, objects, gaps)
         ? snapshot.written()
         : snapshot.reader.read(objects, key, layout, gaps)
@@ -113,27 +113,27 @@ function createClusterCache(snapshot: Snapshot, built: readonly Deployment[], la
   }
 }
 
-function listObjects(deployments: readonly Deployment[], switchedOn: SwitchedOn): KubernetesObject[] {
-  const resources = deployments
+function listObjects(targets: readonly Target[], switchedOn: SwitchedOn): KubernetesObject[] {
+  const resources = targets
     .flatMap(({ resources, generated = [] }) => [...resources, ...generated])
     .filter(({ optional }) => switchedOn === true || optional === undefined || optional === switchedOn)
-  return [...resources.map(({ object }) => object), ...deployments.flatMap(({ embedded = [] }) => embedded)]
+  return [...resources.map(({ object }) => object), ...targets.flatMap(({ embedded = [] }) => embedded)]
 }
 
-/** The three clusters of a `BuiltObject`, for all objects of one deployment. */
-interface DeploymentClusters {
-  deploymentCluster(switchedOn: SwitchedOn): Cluster
+/** The three clusters of a `BuiltObject`, for all objects of one target. */
+interface TargetClusters {
+  targetCluster(switchedOn: SwitchedOn): Cluster
   shared(): Cluster
   withCharts(choice: ReleaseChoice): Task<Cluster>
 }
 
 /**
- * For a deployment, finds the clusters in which its objects are checked: the deployment alone, together with the others
+ * For a target, finds the clusters in which its objects are checked: the target alone, together with the others
  * that can share its cluster (its companions), and together with the charts as well. Rules that report something as
  * missing need the wider ones.
  */
-function createClusterFinder(snapshot: Snapshot): (deployment: Deployment) => DeploymentClusters {
-  const { built, charts, grouped } = runSync(snapshot.deployments())
+function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClusters {
+  const { built, charts, grouped } = runSync(snapshot.targets())
   const { groups, layout } = runSync(grouped())
   const readCluster = createClusterCache(snapshot, built, layout)
   const entryPoints = built.filter(isEntryPoint).filter(isSwitchedOn)
@@ -141,32 +141,30 @@ function createClusterFinder(snapshot: Snapshot): (deployment: Deployment) => De
   // Thousands of folders can be in the same groups, so their companions are only collected once.
   const findCompanions = memoize((groupIndexes: string) => {
     const members = new Set((JSON.parse(groupIndexes) as number[]).flatMap(index => groups[index] ?? []))
-    const companions = built.filter(deployment => members.has(deployment))
+    const companions = built.filter(target => members.has(target))
     const plain = companions.filter(({ source }) => source === 'files')
     return { companions, shared: once(() => readCluster(companions)), plain: once(() => readCluster(plain)) }
   })
-  function* listWidest(deployment: Deployment, companions: readonly Deployment[], choice: ReleaseChoice) {
+  function* listWidest(target: Target, companions: readonly Target[], choice: ReleaseChoice) {
     // An entry point has its charts. What none reaches can still be applied to any of their clusters.
-    if (entryPoints.includes(deployment)) return companions
+    if (entryPoints.includes(target)) return companions
     if (entryPoints.length > 0) return [...entryPoints, ...companions]
-    if (isChart(deployment)) return [...built, deployment]
+    if (isChart(target)) return [...built, target]
     const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, choice))).flat()
-    return [...releases.map(release => release.deployment), ...companions]
+    return [...releases.map(release => release.target), ...companions]
   }
-  return memoize((deployment: Deployment): DeploymentClusters => {
-    const indexes = groupSets.flatMap((group, index) => (group.has(deployment) ? index : []))
-    const alone = once(() => readCluster([deployment]))
+  return memoize((target: Target): TargetClusters => {
+    const indexes = groupSets.flatMap((group, index) => (group.has(target) ? index : []))
+    const alone = once(() => readCluster([target]))
     const { companions, shared, plain } =
       indexes.length > 0
         ? findCompanions(JSON.stringify(indexes))
-        : { companions: [deployment], shared: alone, plain: alone }
+        : { companions: [target], shared: alone, plain: alone }
     return {
-      deploymentCluster: memoize(switchedOn =>
-        deployment.source === 'files' ? plain() : readCluster([deployment], switchedOn),
-      ),
+      targetCluster: memoize(switchedOn => (target.source === 'files' ? plain() : readCluster([target], switchedOn))),
       shared,
       *withCharts(choice) {
-        return readCluster(yield* listWidest(deployment, companions, choice), true, true)
+        return readCluster(yield* listWidest(target, companions, choice), true, true)
       },
     }
   })
@@ -177,25 +175,23 @@ function createClusterFinder(snapshot: Snapshot): (deployment: Deployment) => De
  * it. A plain file is also applied as it is written.
  */
 function createBuiltObjectFinder(snapshot: Snapshot) {
-  const { built } = runSync(snapshot.deployments())
+  const { built } = runSync(snapshot.targets())
   const findClusters = createClusterFinder(snapshot)
   // A component is never applied alone, so if nothing includes it, it is checked as it is written.
   const overlays = built.filter(
     ({ source, path }) => source !== 'files' && !snapshot.project().kustomizationAt(path)?.isComponent,
   )
   const plainByFile = new Map(
-    built.flatMap(deployment =>
-      deployment.source === 'files' ? Array.from(deployment.files, path => [path, deployment] as const) : [],
+    built.flatMap(target =>
+      target.source === 'files' ? Array.from(target.files, path => [path, target] as const) : [],
     ),
   )
   return (source: SourceDocument, releases: readonly CheckedRelease[][], choice: ReleaseChoice): BuiltObject[] => {
     const { document } = source.document
-    const builtBy = (deployment: Deployment) =>
-      findResources(deployment, document).map(resource =>
-        toBuiltObject(resource, deployment, findClusters(deployment), choice),
-      )
+    const builtBy = (target: Target) =>
+      findResources(target, document).map(resource => toBuiltObject(resource, target, findClusters(target), choice))
     const rendered = releases.flatMap(ofChart =>
-      keepFirstRelease(ofChart.flatMap(release => builtBy(release.deployment).map(build => ({ ...build, release })))),
+      keepFirstRelease(ofChart.flatMap(release => builtBy(release.target).map(build => ({ ...build, release })))),
     )
     const plain = plainByFile.get(snapshot.files.get(source.uri)?.path ?? '')
     if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
@@ -209,8 +205,8 @@ function createBuiltObjectFinder(snapshot: Snapshot) {
 }
 
 /** A patch is not at fault for what it would do to an object that its kustomization does not include. */
-const findResources = (deployment: Deployment, document: YamlDocument): Resource[] =>
-  (resourcesByDocument(deployment).get(document) ?? [])
+const findResources = (target: Target, document: YamlDocument): Resource[] =>
+  (resourcesByDocument(target).get(document) ?? [])
     .map(({ resource }) => resource)
     .filter(({ object, optional }) => optional === undefined || object.outer === document)
 
@@ -220,8 +216,8 @@ const findResources = (deployment: Deployment, document: YamlDocument): Resource
  */
 function toBuiltObject(
   { object, optional }: Pick<Resource, 'object' | 'optional'>,
-  { source, path }: Deployment,
-  clusters: DeploymentClusters,
+  { source, path }: Target,
+  clusters: TargetClusters,
   choice: ReleaseChoice,
 ): BuiltObject {
   // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
@@ -229,7 +225,7 @@ function toBuiltObject(
   return {
     object,
     overlay: source === 'files' ? undefined : path,
-    deploymentCluster: () => clusters.deploymentCluster(switchedOn),
+    targetCluster: () => clusters.targetCluster(switchedOn),
     shared: clusters.shared,
     withCharts: () => clusters.withCharts(choice),
   }

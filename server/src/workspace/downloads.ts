@@ -1,6 +1,6 @@
 /**
  * The files that `whichrule download` has got. They are not among the files of a snapshot, so they are never checked or
- * edited, and only become part of a deployment that names their source.
+ * edited, and only become part of a target that names their source.
  */
 
 import type { FindDownload, RemoteSource } from '../api/download.ts'

@@ -2,7 +2,7 @@ import type { Analyzer } from '../analyzers/analyzer.ts'
 import type { CheckContext } from '../analyzers/context.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import type { OpenDeployment } from './choice/open-deployment.ts'
+import type { OpenTarget } from './choice/open-target.ts'
 import { resolveServerSettings } from './options.ts'
 import type { Snapshot } from './snapshot.ts'
 
@@ -12,7 +12,7 @@ export interface FeatureOptions
   /** All files; absent if they are not known. */
   snapshot?: Snapshot | undefined
   /** The objects to use in place of those that are written in the files. */
-  deployed?: OpenDeployment | undefined
+  deployed?: OpenTarget | undefined
 }
 
 /** The context that a kind gets. Other objects are read when it asks for them. */

@@ -2,16 +2,16 @@
 import { groupBy } from '../base/group-by.ts'
 import { runSync } from '../base/task.ts'
 import { isOlderVersion, parseVersionedPath } from '../base/versioned-path.ts'
-import { isEntryPoint } from './deployment.ts'
 import { readObjectName } from './kustomize/resource.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
+import { isEntryPoint } from './target.ts'
 
 /**
  * For `snapshot.memo`. A file is an older numbered copy if another file has the same path with a higher version, and an object
  * with the same kind and name. A file that Flux or Argo CD applies is never one.
  */
-export function createOlderCopyTest({ files, nameOf, deployments }: Snapshot): (uri: string) => boolean {
+export function createOlderCopyTest({ files, nameOf, targets }: Snapshot): (uri: string) => boolean {
   const versioned = [...files.values()].flatMap(file => {
     const path = parseVersionedPath(nameOf(file.path))
     return path ? { file, path, key: path.literals.join('\n') } : []
@@ -19,7 +19,7 @@ export function createOlderCopyTest({ files, nameOf, deployments }: Snapshot): (
   const byUri = new Map(versioned.map(copy => [copy.file.uri, copy]))
   const byKey = groupBy(versioned, ({ key }) => key)
   const isApplied = ({ path }: SourceFile) =>
-    runSync(deployments()).built.some(deployment => isEntryPoint(deployment) && deployment.files.has(path))
+    runSync(targets()).built.some(target => isEntryPoint(target) && target.files.has(path))
   return uri => {
     const copy = byUri.get(uri)
     if (!copy) return false

@@ -41,7 +41,7 @@ export interface Project {
   /** A document as this project reads it. */
   read(document: YamlDocument): YamlDocument
   kustomizationAt(folder: string): Kustomization | undefined
-  /** It also finds the downloaded files that a deployment has asked for. */
+  /** It also finds the downloaded files that a target has asked for. */
   fileAt(path: string): SourceFile | undefined
   /** undefined if the source was not downloaded. */
   downloadedFiles(source: RemoteSource | undefined): readonly SourceFile[] | undefined

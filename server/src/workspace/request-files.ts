@@ -22,7 +22,7 @@ import { type FindResource, guessResourcePlural } from '../request/resource-word
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { findMeantUser } from './account-names.ts'
 import { admittedPolicies } from './choice/admitted.ts'
-import { deploymentWithNames, openDeployment } from './choice/open-deployment.ts'
+import { openTarget, targetWithNames } from './choice/open-target.ts'
 import type { Cluster } from './cluster.ts'
 import { policyObjects } from './cluster.ts'
 import { resolveServerSettings, resolveVersionRange } from './options.ts'
@@ -36,7 +36,7 @@ export const getRequestFiles = (snapshot: Snapshot): RequestFiles => snapshot.me
 export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions): RequestFiles {
   const files = getRequestFiles(snapshot)
   if (options.openFile === undefined || snapshot.project().charts.folders.size === 0) return files
-  const open = once(() => runSync(openDeployment(snapshot, options)))
+  const open = once(() => runSync(openTarget(snapshot, options)))
   const resource = createResourceFinder(
     () => open().objects(),
     () => open().cluster().manifests.definitions,
@@ -54,7 +54,7 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
     file.documents().flatMap(({ uri, document }) => objectsOfDocument(uri, document))
   const cluster = snapshot.memo(findStoredCluster)
   const clusterIn = memoize((namespace: string | undefined) =>
-    runSync(deploymentWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
+    runSync(targetWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
   )
   const resource = createResourceFinder(writtenObjects, () => written().manifests.definitions)
   return {
@@ -70,7 +70,7 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
         policies.flatMap(policy =>
           locateErrorCauses(policy, error, resolveVersionRange(kubernetesVersion, policy.object).to),
         )
-      // Only a built object has the values of patches and charts, but the chosen deployments can lack it.
+      // Only a built object has the values of patches and charts, but the chosen targets can lack it.
       const deployedCauses = causesIn(clusterIn(undefined))
       return deployedCauses.length > 0 ? deployedCauses : causesIn(written())
     },

@@ -50,7 +50,7 @@ const getText = ({ document }: SourceDocument): string => document.document.text
 const haveSameValues = (a: SourceDocument, b: SourceDocument | undefined): boolean =>
   b !== undefined && hasSameContent(a.document.document, b.document.document)
 
-/** The part of a document that decides which deployments there are, and which of them can share a cluster. */
+/** The part of a document that decides which targets there are, and which of them can share a cluster. */
 const describeStructure = memoizeByObject((source: SourceDocument): string =>
   isKustomization(source.uri) || mayHaveDeployer(getText(source))
     ? getText(source)

@@ -1,7 +1,7 @@
 import type { DetectionSettings } from '../analyzers/find-analyzer.ts'
-import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { FindDownload } from '../api/download.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
+import type { TargetDefinition } from '../api/target.ts'
 import { flatMap } from '../base/flat-map.ts'
 import { createMemo, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
@@ -10,13 +10,13 @@ import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { type Cluster, type ClusterReader, createClusterReader, getClusterPart } from './cluster.ts'
-import { createDeploymentNamer, type DeploymentSettings, type Deployments, findDeployments } from './deployments.ts'
 import { getDownloads } from './downloads.ts'
 import { findKustomizeUses, withKustomizeUse } from './kustomize/find-uses.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
 import { type Project, readProject, searchFiles } from './project.ts'
 import { createFirstRevisions, type Revisions, updateRevisions } from './revisions.ts'
 import { isSameFile, type SourceFile } from './source-file.ts'
+import { createTargetNamer, findTargets, type TargetSettings, type Targets } from './targets.ts'
 
 /** The files at one moment. It is immutable, and the only way to get the objects of several files. */
 export interface Snapshot {
@@ -24,13 +24,13 @@ export interface Snapshot {
   files: ReadonlyMap<string, SourceFile>
   /** The snapshot with other files; undefined removes one. It shares everything that they do not affect. */
   withFiles(changed: Iterable<readonly [uri: string, file: SourceFile | undefined]>): Snapshot
-  /** The same files with these deployments in place of the search, or with the search. It shares what it builds with later snapshots. */
-  withDefinitions(definitions: readonly DeploymentDefinition[] | undefined): Snapshot
-  /** The same files with another state of the cache. All deployments are built again. */
+  /** The same files with these targets in place of the search, or with the search. It shares what it builds with later snapshots. */
+  withDefinitions(definitions: readonly TargetDefinition[] | undefined): Snapshot
+  /** The same files with another state of the cache. All targets are built again. */
   withDownloads(findDownload: FindDownload | undefined): Snapshot
   settings: SnapshotSettings
   /** What is applied. Problems and answers are about these. */
-  deployments(): Task<Deployments>
+  targets(): Task<Targets>
   /**
    * All objects with the names in their files, for features that edit or navigate text, and for files that are not
    * applied to a cluster. They have the namespace and the labels on which all overlays agree.
@@ -40,7 +40,7 @@ export interface Snapshot {
   writtenObjectsIn(file: SourceFile): readonly KubernetesObject[]
   findKustomizeUse: FindKustomizeUse
   project(): Project
-  /** The name of a deployment, or of a part of one, by its path. */
+  /** The name of a target, or of a part of one, by its path. */
   nameOf(path: string): string
   /** undefined if the file does not have this document (any more). */
   sourceDocument(uri: string, document: YamlDocument): SourceDocument | undefined
@@ -50,12 +50,12 @@ export interface Snapshot {
   memo<T>(work: (snapshot: Snapshot) => T): T
 }
 
-export interface SnapshotSettings extends DetectionSettings, DeploymentSettings {
+export interface SnapshotSettings extends DetectionSettings, TargetSettings {
   findDownload?: FindDownload | undefined
   /** The path of the folder that names are relative to. Default: the one that all files share. */
   root?: string
   /**
-   * What the user has given: one file, options that define deployments, or folders. The first two select what is asked. Default:
+   * What the user has given: one file, options that define targets, or folders. The first two select what is asked. Default:
    * one file if the snapshot has only one.
    */
   input?: { file: string } | 'options' | 'folders' | undefined
@@ -66,7 +66,7 @@ interface Lineage {
   settings: SnapshotSettings
   reader: ClusterReader
   reuse: Reuse
-  /** The results that are kept for other definitions of deployments, which are given as JSON. */
+  /** The results that are kept for other definitions of targets, which are given as JSON. */
   reuseFor(definitions: string): Reuse
 }
 
@@ -91,36 +91,36 @@ const sourcesByDocument = memoizeByObject(
  */
 function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
   const { settings, reader, reuse } = lineage
-  const overlays = settings.deployments?.flatMap(({ kustomize }) => kustomize ?? [])
+  const overlays = settings.targets?.flatMap(({ kustomize }) => kustomize ?? [])
   const project = once(() => readProject([...files.values()], getDownloads(settings.findDownload), reuse, overlays))
   const withDefinitionsAsJson = memoizeLast(json =>
     assembleSnapshot(files, revisions, {
       ...lineage,
-      settings: { ...settings, deployments: JSON.parse(json) ?? undefined },
+      settings: { ...settings, targets: JSON.parse(json) ?? undefined },
       reuse: lineage.reuseFor(json),
     }),
   )
-  const deployments = onceTask(function* () {
+  const targets = onceTask(function* () {
     yield* searchFiles(files.values())
-    return yield* findDeployments(project(), settings, revisions.structure, reuse)
+    return yield* findTargets(project(), settings, revisions.structure, reuse)
   })
   const namer = once(() =>
-    createDeploymentNamer(settings.root ? [`${settings.root}/`] : Array.from(files.values(), ({ path }) => path)),
+    createTargetNamer(settings.root ? [`${settings.root}/`] : Array.from(files.values(), ({ path }) => path)),
   )
   const snapshot: Snapshot = {
     files,
     withFiles: changed => withFiles(snapshot, changed, lineage),
     withDefinitions(definitions) {
       const json = JSON.stringify(definitions ?? null)
-      return json === JSON.stringify(settings.deployments ?? null) ? snapshot : withDefinitionsAsJson(json)
+      return json === JSON.stringify(settings.targets ?? null) ? snapshot : withDefinitionsAsJson(json)
     },
     withDownloads: findDownload =>
       findDownload === settings.findDownload
         ? snapshot
         : createSnapshot([...files.values()], { ...settings, findDownload }),
     settings,
-    deployments,
-    ...createWrittenView({ files, project, deployments, revisions }, lineage),
+    targets,
+    ...createWrittenView({ files, project, targets, revisions }, lineage),
     project,
     nameOf: path => namer()(path),
     sourceDocument(uri, document) {
@@ -137,12 +137,10 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
 
 /** The members of a snapshot that are about the objects as they are written. */
 function createWrittenView(
-  { files, project, deployments, revisions }: Pick<Snapshot, 'files' | 'project' | 'deployments' | 'revisions'>,
+  { files, project, targets, revisions }: Pick<Snapshot, 'files' | 'project' | 'targets' | 'revisions'>,
   { reader, reuse }: Lineage,
 ): Pick<Snapshot, 'written' | 'writtenObjects' | 'writtenObjectsIn' | 'findKustomizeUse'> {
-  const uses = once(() =>
-    reuse('uses', [revisions.structure], () => findKustomizeUses(project(), runSync(deployments()))),
-  )
+  const uses = once(() => reuse('uses', [revisions.structure], () => findKustomizeUses(project(), runSync(targets()))))
   const writtenObjectsIn = (file: SourceFile) =>
     !file.isForHelm || project().isTaken(file.path) ? withKustomizeUse(file, uses()(file.uri), reuse) : []
   const writtenObjects = once(() => flatMap(files.values(), writtenObjectsIn))
@@ -203,8 +201,6 @@ export function* preloadWritten(snapshot: Snapshot): Task<void> {
  */
 export const renewBudget = (snapshot: Snapshot): void => snapshot.project().charts.budget.renew()
 
-/** The snapshot with the deployment that a question defines. */
-export const snapshotForDeployment = (
-  snapshot: Snapshot,
-  { deployment }: Pick<ExplainOptions, 'deployment'>,
-): Snapshot => (typeof deployment === 'object' ? snapshot.withDefinitions([deployment]) : snapshot)
+/** The snapshot with the target that a question defines. */
+export const snapshotForTarget = (snapshot: Snapshot, { target }: Pick<ExplainOptions, 'target'>): Snapshot =>
+  typeof target === 'object' ? snapshot.withDefinitions([target]) : snapshot

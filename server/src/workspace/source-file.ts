@@ -35,13 +35,13 @@ export interface SourceFile {
   path: string
   /** Its objects are those that a running cluster has stored. It also has `outputOf`. */
   cluster?: StoredCluster | undefined
-  /** For what kubectl or Helm prints: the deployment that it is, and the namespace of its objects that name none. */
+  /** For what kubectl or Helm prints: the target that it is, and the namespace of its objects that name none. */
   outputOf?: { name: string; assumptions: readonly string[]; namespace?: string } | undefined
   /** All of its objects are built, even those that can matter to no problem or answer. */
   isWhole?: boolean
   /** An editor has not opened this file of a chart, so its objects are only read if a kustomization takes it in. */
   isForHelm?: boolean
-  /** Why its content is not known: "it is larger than 100 MB". It is a gap of each deployment that has it. */
+  /** Why its content is not known: "it is larger than 100 MB". It is a gap of each target that has it. */
   unreadReason?: string
   download?: DownloadOrigin
   text(): string

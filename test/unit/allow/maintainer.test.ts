@@ -85,12 +85,12 @@ it('A person first gets only the request', () => {
   assert.equal(allow(files, 'list pods -n shop --as ada').titles[0], 'Add list on pods to Role shop/ada')
 })
 
-it('One copy is edited, the others are named, and a deployment can be chosen', () => {
+it('One copy is edited, the others are named, and a target can be chosen', () => {
   const text = ACCOUNT + boundRole('web', rule('pods'))
   const files = { 'deploy/v1/a.yaml': text, 'deploy/a.yaml': text }
   const { written, edits } = allow(files, 'get nodes --as shop/web')
   assert.deepEqual([Object.keys(written), edits[0]?.otherCopies], [['deploy/a.yaml'], ['deploy/v1/a.yaml']])
-  const chosen = allow(files, 'get nodes --as shop/web', { deployment: 'deploy/v1/a.yaml' })
+  const chosen = allow(files, 'get nodes --as shop/web', { target: 'deploy/v1/a.yaml' })
   assert.deepEqual(Object.keys(chosen.written), ['deploy/v1/a.yaml'])
 })
 

@@ -1,7 +1,7 @@
-/** What a deployment allows, from `permissions` and `reach`. It avoids `diff`, because `allow` proves its edits with that. */
+/** What a target allows, from `permissions` and `reach`. It avoids `diff`, because `allow` proves its edits with that. */
 import { runSync } from '../../../server/src/base/task.ts'
-import { loadAllDeployments } from '../../../server/src/features/query/deployments.ts'
-import { type DeploymentDefinition, openWorkspace, type Reach, type Workspace } from '../../../server/src/index.ts'
+import { loadAllTargets } from '../../../server/src/features/query/targets.ts'
+import { openWorkspace, type Reach, type TargetDefinition, type Workspace } from '../../../server/src/index.ts'
 import type { KubernetesObject } from '../../../server/src/objects/object.ts'
 import { createReader } from '../../../server/src/objects/struct-reader.ts'
 import { readObjectName } from '../../../server/src/workspace/kustomize/resource.ts'
@@ -11,13 +11,13 @@ import type { MappingNode } from '../../../server/src/yaml/tree.ts'
 import { type Files, sourcesOf } from '../diff/project.ts'
 
 /** Each fact is a line: "alice in shop: get apps/deployments web", or "shop/web -> shop/db TCP 80". */
-export function meaningOf(files: Files, deployment: DeploymentDefinition | undefined, ports: readonly number[]) {
-  const settings = { deployments: deployment && [deployment] }
+export function meaningOf(files: Files, target: TargetDefinition | undefined, ports: readonly number[]) {
+  const settings = { targets: target && [target] }
   const whole = sourcesOf(files).map(one => wholeFile(fileOfText(one)))
-  const objects = runSync(loadAllDeployments(createSnapshot(whole, settings), {})).flatMap(one =>
+  const objects = runSync(loadAllTargets(createSnapshot(whole, settings), {})).flatMap(one =>
     one.resources.map(({ object }) => object),
   )
-  const probes = deployment ? null : probesFor(objects)
+  const probes = target ? null : probesFor(objects)
   const workspace = openWorkspace(sourcesOf({ ...files, 'probes.yaml': probes }), settings)
   const subjects = objects.flatMap(({ root }) =>
     createReader(root, [])

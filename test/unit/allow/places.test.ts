@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { type DeploymentDefinition, openWorkspace } from '../../../server/src/index.ts'
+import { openWorkspace, type TargetDefinition } from '../../../server/src/index.ts'
 import { type Files, sourcesOf } from '../diff/project.ts'
 import { pack, type Texts } from '../helm/charts.ts'
 import { denyAll, workload } from './manifests.ts'
@@ -8,8 +8,8 @@ import { denyAll, workload } from './manifests.ts'
 const LIST_JOBS = 'list jobs.batch -n news --as system:serviceaccount:news:blog-web'
 
 /** The files that the first exact edit writes, and whether any edit has objects to apply. */
-function firstEdit(files: Files, request = LIST_JOBS, deployment?: DeploymentDefinition) {
-  const { edits } = openWorkspace(sourcesOf(files), { deployments: deployment && [deployment] }).allow(request, {
+function firstEdit(files: Files, request = LIST_JOBS, target?: TargetDefinition) {
+  const { edits } = openWorkspace(sourcesOf(files), { targets: target && [target] }).allow(request, {
     exact: true,
   })
   assert.ok(edits[0])
@@ -126,7 +126,7 @@ describe('in a chart', () => {
     assert.equal(edited['chart/templates/rbac.yaml']?.split(NAME).length, 3)
     const allowed = (set: string) =>
       openWorkspace(sourcesOf({ ...files, ...edited }), {
-        deployments: [{ ...helm, release: 'a', namespace: 'b', set: [set] }],
+        targets: [{ ...helm, release: 'a', namespace: 'b', set: [set] }],
       }).allow('list jobs.batch -n b --as system:serviceaccount:b:a-web').isAllowed
     assert.deepEqual(['create=true', 'create=false'].map(allowed), [true, false])
   })
@@ -146,7 +146,7 @@ describe('in a chart', () => {
       ...sourcesOf({ 'chart/Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n' }),
       { uri: `${helm.helm}/charts/blog-1.0.0.tgz`, text: '', bytes },
     ]
-    const { edits } = openWorkspace(files, { deployments: [helm] }).allow(LIST_JOBS, { exact: true })
+    const { edits } = openWorkspace(files, { targets: [helm] }).allow(LIST_JOBS, { exact: true })
     assert.deepEqual(
       edits.map(({ files, objects }) => [files, objects !== undefined]),
       [[[], true]],
@@ -196,7 +196,7 @@ describe('with kustomize', () => {
     const workspace = openWorkspace(sourcesOf({ ...files, ...Object.fromEntries(overlays) }))
     for (const { edits } of [
       workspace.allow(`list nodes --as ${name}/web`),
-      workspace.allow('list nodes --as alice', { deployment: name }),
+      workspace.allow('list nodes --as alice', { target: name }),
     ])
       assert.equal(edits[0]?.files.at(-1)?.uri, `file:///project/${name}/kustomization.yaml`)
   })

@@ -44,7 +44,7 @@ describe('a part that check warns about', () => {
       'test/kustomization.yaml': 'resources: [../base, b.yaml]',
       'test/b.yaml': workload('shop/countre'),
     }
-    const { titles } = allow(files, REQUEST, { deployment: 'prod' })
+    const { titles } = allow(files, REQUEST, { target: 'prod' })
     assert.ok(titles.length > 0 && !titles.some(title => title.startsWith('Change')))
   })
 

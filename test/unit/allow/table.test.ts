@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { it } from 'vitest'
-import { type AllowEdit, type DeploymentDefinition, type Diff, openWorkspace } from '../../../server/src/index.ts'
+import { type AllowEdit, type Diff, openWorkspace, type TargetDefinition } from '../../../server/src/index.ts'
 import { isThorough } from '../../amount.ts'
 import { type Files, sourcesOf } from '../diff/project.ts'
 import { meaningOf, permissionFacts } from './meaning.ts'
@@ -16,7 +16,7 @@ interface Row extends Partial<Record<'partOfRequest' | 'mayOpen', Need[]>> {
   request?: string
   log?: string[]
   args?: string[]
-  deployments?: DeploymentDefinition[]
+  targets?: TargetDefinition[]
   needs: Need[]
   maxLines: number
   expect?: 'already allowed' | 'edit or none'
@@ -62,13 +62,13 @@ function judgeText(row: Row, edit: AllowEdit, isFirst: boolean): void {
   }
 }
 
-function judgeMeaning(row: Row, edit: AllowEdit, isFirst: boolean, deployments: readonly DeploymentDefinition[]): void {
+function judgeMeaning(row: Row, edit: AllowEdit, isFirst: boolean, targets: readonly TargetDefinition[]): void {
   const { needs, partOfRequest = [], mayOpen = [] } = row
   const ports = [1, ...(JSON.stringify(row).match(/\b\d{2,5}\b/g) ?? []).flatMap(port => [+port, +port + 1])]
   const asked = [...needs, ...partOfRequest].map(factOf)
-  const opened = (deployments.length > 0 ? deployments : [undefined]).flatMap((deployment, i) => {
-    const before = meaningOf(row.files, deployment, ports)
-    const after = meaningOf({ ...row.files, ...textsOf(edit) }, deployment, ports)
+  const opened = (targets.length > 0 ? targets : [undefined]).flatMap((target, i) => {
+    const before = meaningOf(row.files, target, ports)
+    const after = meaningOf({ ...row.files, ...textsOf(edit) }, target, ports)
     const errorsIn = ({ workspace }: typeof after) => workspace.check().filter(one => one.severity === 'error').length
     assert.ok(errorsIn(after) <= errorsIn(before))
     assert.deepEqual(
@@ -109,10 +109,10 @@ function isMet(need: Need, { request = '' }: Row, { facts, workspace }: ReturnTy
 const EXPENSIVE = ['source-is-not-isolated', 'dns']
 
 it.each(rows)('$id', row => {
-  const deployments = (row.deployments ?? []).map(one =>
+  const targets = (row.targets ?? []).map(one =>
     one.helm ? { ...one, helm: ROOT + one.helm } : { kustomize: ROOT + one.kustomize },
   )
-  const workspace = openWorkspace(sourcesOf(row.files), { deployments: row.args && deployments.slice(0, 1) })
+  const workspace = openWorkspace(sourcesOf(row.files), { targets: row.args && targets.slice(0, 1) })
   const { edits, isAllowed, remaining } = workspace.allow(
     row.request ?? row.log?.filter(line => line.includes('forbidden')) ?? [],
     { exact: true },
@@ -125,6 +125,6 @@ it.each(rows)('$id', row => {
   }
   for (const [i, edit] of edits.slice(0, isThorough ? 3 : 1).entries()) {
     judgeText(row, edit, i === 0)
-    if (isThorough || !EXPENSIVE.includes(row.id)) judgeMeaning(row, edit, i === 0, deployments)
+    if (isThorough || !EXPENSIVE.includes(row.id)) judgeMeaning(row, edit, i === 0, targets)
   }
 })

@@ -18,7 +18,7 @@ const OUTSIDE = {
   'outside/chart/Chart.yaml': chart('other'),
   'outside/chart/templates/a.yaml': '{{ fail "CANARY" }}',
 }
-const defining = (deployment: string) => ({ 'repo/.whichrule.yaml': `deployments:\n  prod: ${deployment}\n` })
+const defining = (target: string) => ({ 'repo/.whichrule.yaml': `targets:\n  prod: ${target}\n` })
 
 interface Attack {
   files: Files
@@ -30,9 +30,9 @@ const ATTACKS: Record<string, Attack> = {
   'values in the configuration': {
     files: { ...PRINTS_VALUES, ...defining('{helm: chart, values: [../outside/kubeconfig]}') },
   },
-  'values of a deployment that is named': {
+  'values of a target that is named': {
     files: { ...PRINTS_VALUES, ...defining('{helm: chart, values: [../outside/kubeconfig]}') },
-    args: ['--deployment', 'prod'],
+    args: ['--target', 'prod'],
   },
   'a chart in the configuration': { files: defining('{helm: ../outside/chart}') },
   'a kustomization in the configuration': { files: defining('{kustomize: ../outside}') },
@@ -66,7 +66,7 @@ describe.each([true, false])(
   'a path that leaves the repository is not read, is reported, and is a gap (Git: %s)',
   hasGit => {
     test.each(Object.entries(ATTACKS))('%s', async (_, attack) => {
-      const args = ['deployments', '--format', 'json', ...(attack.args ?? [])]
+      const args = ['targets', '--format', 'json', ...(attack.args ?? [])]
       const { stdout, stderr } = await runIn(createRepository(attack, hasGit), args)
       assert.doesNotMatch(stdout + stderr, /CANARY/)
       assert.match(stderr, /was skipped: it is (?:a link to a place )?outside the (?:repository|folder)/)
@@ -134,7 +134,7 @@ test('allow writes nothing outside of the repository', async () => {
     ...defining('{helm: ../outside/chart, values: [prod.yaml]}'),
   }
   const repository = createRepository({ files })
-  for (const more of [[], ['--deployment', 'prod']]) {
+  for (const more of [[], ['--target', 'prod']]) {
     await runIn(repository, ['allow', 'list pods -n shop --as shop/web', '--write', ...more])
     assert.equal(readFileSync(join(repository, '../outside/chart/templates/a.yaml'), 'utf8'), ACCOUNT)
   }

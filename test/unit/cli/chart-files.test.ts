@@ -25,7 +25,7 @@ test('templates of any extension, other files and archives are rendered, except 
     'shop/templates/old.yaml': account('old'),
     'shop/charts/db-1.0.0.tgz': pack({ 'db/Chart.yaml': chart('db'), 'db/templates/account.yaml': account('packed') }),
   }
-  for (const line of ['served --helm shop', 'served --deployment shop'])
+  for (const line of ['served --helm shop', 'served --target shop'])
     assert.deepEqual(namesIn(await runWith(files, line)), ['from-file', 'packed'])
 })
 
@@ -103,7 +103,7 @@ test('links do not lead a template out of its work tree', async () => {
   })
   symlinkSync('../../secret', join(folder, 'repository/shop/secret'))
   symlinkSync('../shared', join(folder, 'repository/shop/shared'))
-  const result = await runIn(folder, ['served', '--deployment', 'repository/shop', 'repository'])
+  const result = await runIn(folder, ['served', '--target', 'repository/shop', 'repository'])
   assert.deepEqual(namesIn(result), ['ainside'])
   assert.match(result.stderr, /shop\/secret was skipped: it is a link to a place outside/)
   assert.deepEqual(namesIn(await runIn(folder, ['served', '--helm', 'repository/shop'])), ['ainside'])

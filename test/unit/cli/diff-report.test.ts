@@ -14,7 +14,7 @@ const at = (line: number): DiffLocation => ({
 })
 
 const gain = (resource: string, more: Partial<PermissionChange> = {}): PermissionChange => ({
-  deployment: '',
+  target: '',
   location: at(0),
   relatedLocations: [],
   change: 'gained',
@@ -39,9 +39,9 @@ const times = <T>(length: number, create: (i: number) => T): T[] => Array.from({
 
 const DANGER = gain('secrets', { danger: 'read Secrets' })
 const OPT_IN = { ...DANGER, optInValues: ['vault.enabled=true'] }
-const REMOTE: NotCompared = { deployment: '', reason: 'the chart tug', needsDownload: true }
-const UNREACHED: NotCompared = { deployment: '', reason: 'a disabled line', passesDanger: true }
-const INVALID: NotCompared = { deployment: '', reason: 'a broken file', isError: true }
+const REMOTE: NotCompared = { target: '', reason: 'the chart tug', needsDownload: true }
+const UNREACHED: NotCompared = { target: '', reason: 'a disabled line', passesDanger: true }
+const INVALID: NotCompared = { target: '', reason: 'a broken file', isError: true }
 
 function report(parts: Partial<Diff>, view: Partial<DiffView> = {}): string {
   const diff = diffOf(parts)
@@ -150,9 +150,9 @@ describe('a failing report', () => {
   })
 
   it('marks a dangerous loss of audit events', () => {
-    const { deployment, location, relatedLocations } = DANGER
+    const { target, location, relatedLocations } = DANGER
     const loss: AuditChange = {
-      ...{ deployment, location, relatedLocations },
+      ...{ target, location, relatedLocations },
       request: { user: 'ann', groups: [], verb: 'get', apiGroup: '', resource: 'secrets' },
       before: { level: 'Metadata', rule: 0 },
       after: { level: 'None', rule: 0 },

@@ -8,7 +8,7 @@ const HOME = { 'home/sync.yaml': flux('apps', './apps') }
 
 test('.sourceignore is read', async () => {
   const files = { ...HOME, 'apps/a.yaml': binding('a'), 'apps/old.yaml': binding('old'), '.sourceignore': '*old.yaml' }
-  for (const line of ['served --deployment home', 'served --kustomize home'])
+  for (const line of ['served --target home', 'served --kustomize home'])
     assert.deepEqual((await runWith(files, line)).stdout.match(/name: (?:a|old)\b/g), ['name: a'])
 })
 
@@ -20,7 +20,7 @@ test('The files of "envs" are read, but not checked', async () => {
     'home/a.env': 'role=edit\nother=a: [b\n',
     'apps/a.yaml': binding('a', `$\{role}`),
   }
-  const { stdout, stderr } = await runWith(files, 'served --deployment home')
+  const { stdout, stderr } = await runWith(files, 'served --target home')
   assert.match(stdout, /name: edit/)
   assert.doesNotMatch(stderr, /--external/)
   assert.match((await runWith(files, 'check')).stdout, /^Checked the current folder\. No problems/)

@@ -83,7 +83,7 @@ const MEANT = {
   'check --fix --diff --no-color --exit-zero': 'whichrule check --fix --dry-run --fail-on never',
   'diff --stat --exit-code': 'whichrule diff',
   'allow get pods -o patch': 'whichrule allow get pods -o text',
-  '-C web deployments': 'whichrule deployments --filename web',
+  '-C web targets': 'whichrule targets --filename web',
   'version --short': 'whichrule version',
   'reach cart': 'whichrule reach --workload cart',
   'reach cart db': "whichrule explain 'cart -> db'",

@@ -65,7 +65,7 @@ it.each([
   [['reach'], 'Listing connections'],
   [['permissions', '--as', 'alice'], 'Listing permissions'],
   [['permissions', 'get pods'], 'Listing permissions'],
-  [['deployments'], 'Building deployments'],
+  [['targets'], 'Building targets'],
   [['served'], 'Checking files: 3 of 3'],
 ])('%s says what it is doing, and erases that at the end', async (args, title) => {
   const shown: string[] = []

@@ -39,7 +39,7 @@ spec:
 
 test.each([
   ['check'],
-  ['deployments'],
+  ['targets'],
   ['served', '--kustomize', 'cluster'],
   ['permissions', 'list pods -n shop'],
   ['explain', 'list pods -n shop --as alice'],
@@ -55,7 +55,7 @@ test('a message of "fail" that quotes a Secret is not shown', async () => {
     'templates/secret.yaml': FILES['charts/web/templates/secret.yaml'],
     'templates/fail.yaml': '{{ fail (include "web/templates/secret.yaml" . | toJson) }}',
   }
-  const { stdout, stderr } = await runIn(folderWith(files), ['deployments'])
+  const { stdout, stderr } = await runIn(folderWith(files), ['targets'])
   assert.match(stdout + stderr, /its message contains a Secret/)
   assert.doesNotMatch(stdout + stderr, /canary/i)
 })

@@ -11,7 +11,7 @@ import {
   definitionsFromDiscovery,
   parseApiResourcesTable,
   printObjectsAsList,
-} from '../../../server/src/node/deployments/cluster-text.ts'
+} from '../../../server/src/node/targets/cluster-text.ts'
 import { mainRequest } from '../../../server/src/request/parse-request.ts'
 
 const apiGroup = 'rbac.authorization.k8s.io'

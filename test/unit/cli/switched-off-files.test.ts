@@ -27,7 +27,7 @@ const SWITCHED_OFF: Record<string, Files> = {
 
 test.for(Object.entries(SWITCHED_OFF))('An error is a warning in a file that %s', async ([, files]) => {
   const { stdout, status } = await runWith(files, 'check')
-  assert.match(stdout, /bad\.yaml:\d+:\d+: warning.*No deployment applies this file\./)
+  assert.match(stdout, /bad\.yaml:\d+:\d+: warning.*No target applies this file\./)
   assert.equal(status, 0)
 })
 

@@ -78,22 +78,22 @@ const rows: Record<string, Row> = {
     isCompared: true,
     notCompared: [`deploy/new/${CONFIG}`],
   },
-  'a change defines deployments without itself': {
+  'a change defines targets without itself': {
     before: { ...chart('deploy/a'), ...chart('deploy/b') },
-    after: { [CONFIG]: 'deployments: { a: { helm: deploy/a } }', 'deploy/b/values.yaml': 'user: eve' },
+    after: { [CONFIG]: 'targets: { a: { helm: deploy/a } }', 'deploy/b/values.yaml': 'user: eve' },
     isCompared: true,
     notCompared: [CONFIG],
   },
-  'the deployments leave out a manifest': {
-    before: { ...chart('deploy/a'), [CONFIG]: 'deployments: { a: { helm: deploy/a } }' },
+  'the targets leave out a manifest': {
+    before: { ...chart('deploy/a'), [CONFIG]: 'targets: { a: { helm: deploy/a } }' },
     after: { 'deploy/eve.yaml': EVE },
     isCompared: true,
   },
-  'a deployment is removed with its values': {
+  'a target is removed with its values': {
     before: {
       ...chart('deploy/a'),
       'v.yaml': '{}',
-      [CONFIG]: 'deployments: { a: { helm: deploy/a, values: [v.yaml] } }',
+      [CONFIG]: 'targets: { a: { helm: deploy/a, values: [v.yaml] } }',
     },
     after: { [CONFIG]: null, 'v.yaml': null },
     notCompared: [CONFIG],

@@ -20,7 +20,7 @@ test.for<[Partial<CheckWorkspaceResult>, string]>([
   [OMISSIONS, 'Checked 12 files: no problems. 1 file could not be read. prod was checked without the chart redis.'],
   [
     { incomplete: [{ name: 'test', gaps: ['a.yaml', 'b.yaml'] }, ...OMISSIONS.incomplete] },
-    'Checked 12 files: no problems. test was checked without a.yaml, and 1 more source. 1 more deployment could only be checked in part.',
+    'Checked 12 files: no problems. test was checked without a.yaml, and 1 more source. 1 more target could only be checked in part.',
   ],
   [
     { hasTooManyFiles: true },

@@ -52,7 +52,7 @@ test('every command in VS Code exists, and all except those of rows in views, of
     sorted([
       ...activating,
       'whichrule.followUp',
-      'whichrule.selectDeployment',
+      'whichrule.selectTarget',
       'whichrule.showBindings',
       'whichrule.reveal',
       'whichrule.showWhy',

@@ -53,7 +53,7 @@ const RESULT = {
     },
   ],
   notes: ['<note>'],
-  deploymentNotes: ['In <prod>'],
+  targetNotes: ['In <prod>'],
 }
 
 test('a page with a picture loads nothing, and has no style or script but its own', () => {
@@ -75,7 +75,7 @@ test('a workload without connections says so for each direction', () => {
   assert.match(page, /<p>No incoming connections\.<\/p><p>No outgoing connections\.<\/p>/)
 })
 
-test('the notes about deployments are folded below the tables', () => {
+test('the notes about targets are folded below the tables', () => {
   const page = renderReachPage(RESULT, FOCUS, 'once')
   assert.match(page.slice(page.lastIndexOf('</table>')), /<details class="about">.*In &lt;prod&gt;.*<\/details>/s)
 })

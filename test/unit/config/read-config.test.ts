@@ -30,10 +30,10 @@ const right: [name: string, text: string, config: Config][] = [
     { bucketPermission: { annotation: 'team-permission', resources: ['widgets'] } },
   ],
   [
-    'deployments',
-    'deployments:\n  production: {kustomize: overlays/production}\n  test: {helm: shop, values: [test.yaml], namespace: test}\n  live: {context: prod-eu}\n',
+    'targets',
+    'targets:\n  production: {kustomize: overlays/production}\n  test: {helm: shop, values: [test.yaml], namespace: test}\n  live: {context: prod-eu}\n',
     {
-      deployments: {
+      targets: {
         production: { kustomize: 'overlays/production' },
         test: { helm: 'shop', values: ['test.yaml'], namespace: 'test' },
         live: { context: 'prod-eu' },
@@ -127,16 +127,16 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     ['1:19-20 config/invalid-value: This must be a mapping. Its keys: annotation, label, group, resources.'],
   ],
   [
-    'deployments that cannot be rendered',
-    'deployments:\n  a: {kustomise: overlays/a}\n  b: {kustomize: b, context: b}\n  c: {context: c, values: [c.yaml]}\n  d: {helm: d, namespace: D_D}\n',
+    'targets that cannot be rendered',
+    'targets:\n  a: {kustomise: overlays/a}\n  b: {kustomize: b, context: b}\n  c: {context: c, values: [c.yaml]}\n  d: {helm: d, namespace: D_D}\n',
     [
       '2:7-16 config/invalid-value: This has no effect: there is no setting "kustomise". Did you mean "kustomize"?',
-      '2:6-29 config/invalid-value: A deployment has one of these keys: kustomize, helm, context.',
-      '3:6-32 config/invalid-value: A deployment has one of these keys: kustomize, helm, context.',
+      '2:6-29 config/invalid-value: A target has one of these keys: kustomize, helm, context.',
+      '3:6-32 config/invalid-value: A target has one of these keys: kustomize, helm, context.',
       '4:6-36 config/invalid-value: "values" needs "helm".',
       '5:6-31 config/invalid-value: "D_D" is not the name of a namespace, such as shop.',
     ],
-    { deployments: {} },
+    { targets: {} },
   ],
   [
     'operations without a request to the API server',

@@ -204,7 +204,7 @@ describe('a new workload', () => {
 })
 
 it('advises once to download what was not compared', () => {
-  const notCompared = ['a', 'b'].map(reason => ({ deployment: '', reason, needsDownload: true as const }))
+  const notCompared = ['a', 'b'].map(reason => ({ target: '', reason, needsDownload: true as const }))
   expect(listDiffNotes({ ...diffOf('', '', ''), notCompared }, 'git:main')).toEqual([
     'Run "whichrule download --baseline git:main" to compare them.',
   ])

@@ -113,7 +113,7 @@ describe('a change behind a value is shown with its value', () => {
     for (const path of ['chart/ci/vault.yaml', 'production.yaml']) {
       const { permissions } = compare(before, { [path]: 'vault: true\nkind: DaemonSet\nmode: none\n' })
       assert.deepEqual(
-        permissions.map(({ deployment, rule, dependsOn }) => [deployment, rule.resources, dependsOn]),
+        permissions.map(({ target, rule, dependsOn }) => [target, rule.resources, dependsOn]),
         [[path, ['secrets'], undefined]],
       )
     }
@@ -163,7 +163,7 @@ describe('what cannot be switched on is not compared', () => {
   test('a file that Helm ignores', () => {
     const before = { ...CHART, 'chart/.helmignore': 'extra.yaml\n' }
     assert.deepEqual(summaryOf(compare(before, { 'chart/templates/extra.yaml': BINDING })), [
-      '? chart/templates/extra.yaml, which is part of no deployment that is compared',
+      '? chart/templates/extra.yaml, which is part of no target that is compared',
     ])
   })
 })

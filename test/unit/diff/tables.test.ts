@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import type { DeploymentDefinition, DriverChange, GrantedRule } from '../../../server/src/index.ts'
+import type { DriverChange, GrantedRule, TargetDefinition } from '../../../server/src/index.ts'
 import { listDiffEntries } from '../../../server/src/output/diff/plan.ts'
 import { type Connection, edgesOf, type Permission, singleConnections, singlePermissions } from './meaning.ts'
 import { diffAfter, type Files, sourcesOf } from './project.ts'
@@ -9,25 +9,25 @@ import { diffAfter, type Files, sourcesOf } from './project.ts'
 const table = (name: string) =>
   JSON.parse(readFileSync(new URL(`../../cases/changes/${name}.json`, import.meta.url), 'utf8'))
 
-type InDeployment<T> = T & { deployment?: string }
+type InTarget<T> = T & { target?: string }
 
 interface Project {
   id: string
   before: Files
   after: Files
-  deployments?: DeploymentDefinition[]
+  targets?: TargetDefinition[]
   failOn?: { opened?: number; danger?: number }
   expect: {
-    permissions: InDeployment<Permission>[]
-    connections: InDeployment<Connection>[]
+    permissions: InTarget<Permission>[]
+    connections: InTarget<Connection>[]
     drivers: Pick<DriverChange, 'driver' | 'field' | 'mustRecreate'>[]
   }
 }
 
 describe('projects before and after a change', () => {
-  it.each<Project>(table('diff-projects').cases)('$id', ({ before, after, deployments, failOn = {}, expect }) => {
-    const chart = deployments?.find(one => one.helm)
-    const found = diffAfter(before, after, { deployment: chart && { ...chart, helm: `file:///project/${chart.helm}` } })
+  it.each<Project>(table('diff-projects').cases)('$id', ({ before, after, targets, failOn = {}, expect }) => {
+    const chart = targets?.find(one => one.helm)
+    const found = diffAfter(before, after, { target: chart && { ...chart, helm: `file:///project/${chart.helm}` } })
     assert.deepEqual(singlePermissions(found.permissions), singlePermissions(expect.permissions))
     const edges = edgesOf([...found.connections, ...expect.connections])
     assert.deepEqual(singleConnections(found.connections, edges), singleConnections(expect.connections, edges))
@@ -40,9 +40,9 @@ describe('projects before and after a change', () => {
     const expected = [...expect.permissions, ...expect.connections]
     assert.equal(entries.length > 0, expected.length + expect.drivers.length > 0)
     const uris = [before, after].flatMap(sourcesOf).map(({ uri }) => uri)
-    for (const { location, deployment, dependsOn } of entries) {
+    for (const { location, target, dependsOn } of entries) {
       assert.ok(uris.includes(location.uri) && dependsOn === undefined)
-      assert.ok(deployment.includes(expected[0]?.deployment ?? ''))
+      assert.ok(target.includes(expected[0]?.target ?? ''))
     }
     const opened =
       found.permissions.some(one => one.change === 'gained') || found.connections.some(one => one.after.length > 0)

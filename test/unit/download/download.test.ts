@@ -73,8 +73,8 @@ test('a cache in the checkout is not read as files of the repository', async () 
   const repository = folderWith(RELEASE)
   useCache(join(repository, '.cache'))
   await runIn(repository, ['download'])
-  const { deployments } = JSON.parse((await runIn(repository, ['deployments', '--format', 'json'])).stdout)
-  assert.equal(deployments.length, 1)
+  const { targets } = JSON.parse((await runIn(repository, ['targets', '--format', 'json'])).stdout)
+  assert.equal(targets.length, 1)
 })
 
 test('a missing program is named once', async () => {
@@ -89,7 +89,7 @@ test('a missing program is named once', async () => {
   assert.equal(status, 2)
 })
 
-for (const line of ['check', 'deployments', 'served|--kustomize|.', 'reach', 'explain|get pods -n shop --as web'])
+for (const line of ['check', 'targets', 'served|--kustomize|.', 'reach', 'explain|get pods -n shop --as web'])
   test(`${line.split('|')[0]} names the command once`, async () => {
     const repository = folderWith({
       ...RELEASE,

@@ -18,14 +18,14 @@ interface Manifest {
 
 function build({ texts }: OverlayProject) {
   const files = texts.map(text => fileOfText(text))
-  const [deployment] = runSync(createSnapshot(files, { deployments: [{ kustomize: 'prod' }] }).deployments()).built
-  assert.ok(deployment)
-  const objects = deployment.resources.flatMap(({ object, optional }) => (optional === undefined ? object : []))
+  const [target] = runSync(createSnapshot(files, { targets: [{ kustomize: 'prod' }] }).targets()).built
+  assert.ok(target)
+  const objects = target.resources.flatMap(({ object, optional }) => (optional === undefined ? object : []))
   const known = objects.filter(object => !hasUnknownChanges(object))
   return {
     manifests: known.map((object): Manifest => JSON.parse(JSON.stringify(nodeToValue(object.root)))),
     gaps: [
-      ...deployment.gaps.map(({ reason }) => reason),
+      ...target.gaps.map(({ reason }) => reason),
       ...objects.filter(hasUnknownChanges).map(({ kind }) => `a changed ${kind}`),
     ],
   }

@@ -12,7 +12,8 @@ const projectsOf = (table: Record<string, Files>) =>
 
 const patchTarget = (select: string, path: string, rest = '') =>
   `{ select: { ${select} }, fieldPaths: ["${path}"]${rest && `, ${rest}`} }`
-const replacement = (source: string, ...patchTargets: string[]) => `{ ${source}, targets: [${patchTargets.join(', ')}] }`
+const replacement = (source: string, ...patchTargets: string[]) =>
+  `{ ${source}, targets: [${patchTargets.join(', ')}] }`
 const replacements = (...items: string[]) => `replacements: [${items.join(', ')}]`
 
 const ACCOUNT_NAME = 'source: { kind: ServiceAccount, name: manager }'

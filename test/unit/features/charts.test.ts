@@ -81,13 +81,13 @@ describe('A question tells the release and the namespace', () => {
   ]
   for (const [request, release, namespace] of CASES)
     it(request, () => {
-      const { allowed, assumptions, deployments } = ask(request, ISOLATED)
+      const { allowed, assumptions, targets } = ask(request, ISOLATED)
       assert.deepEqual(
-        { allowed, assumptions, deployments },
+        { allowed, assumptions, targets },
         {
           allowed: false,
           assumptions: [`chart shop with values.yaml, release ${release}, namespace ${namespace}`],
-          deployments: ['shop'],
+          targets: ['shop'],
         },
       )
     })
@@ -98,8 +98,8 @@ describe('A question tells the release and the namespace', () => {
     })
 
   it('but not if its definition has them', () => {
-    const deployment = { helm: 'shop', release: 'green', namespace: 'us', set: ['isolate=true'] }
-    assert.deepEqual(ask('us/(app=jobs) -> us/(app=db,release=blue) 5432', {}, { deployment }).assumptions, [
+    const target = { helm: 'shop', release: 'green', namespace: 'us', set: ['isolate=true'] }
+    assert.deepEqual(ask('us/(app=jobs) -> us/(app=db,release=blue) 5432', {}, { target }).assumptions, [
       'chart shop with values.yaml + isolate=true, release green, namespace us',
     ])
   })
@@ -156,7 +156,7 @@ spec: { podSelector: {} }
     })
     assert.deepEqual(allowedIn(workspace, 'shop-ui -> shop-api 80'), [true])
     const [answer] = workspace.explain('shop-ui -> shop-api 80', { openFile: 'shop/values.yaml' })
-    assert.deepEqual(answer?.deployments, ['shop'])
+    assert.deepEqual(answer?.targets, ['shop'])
     assert.match(answer?.assumptions.join() ?? '', /ui=true/)
   })
 })
@@ -211,7 +211,7 @@ describe('A template that fails', () => {
     const { allowed, dependsOn } = ask('shop-jobs -> shop-db 5432', failing)
     assert.equal(allowed, 'depends')
     assert.match(dependsOn.join(), /templates\/policy\.yaml:10: .*port is required/)
-    assert.match(shopWith(failing).deployments()[0]?.gaps.join() ?? '', /port is required/)
+    assert.match(shopWith(failing).targets()[0]?.gaps.join() ?? '', /port is required/)
   })
   it('does not matter to answers about other kinds', () => {
     assert.equal(ask('get secrets -n eu --as system:serviceaccount:eu:shop', failing).allowed, false)
@@ -254,14 +254,14 @@ metadata: { name: {{ .Release.Name }} }
   }
   const workspace = openWorkspace([...inFolder('shop', SHOP), ...inFolder('blog', blog)])
   const answerTo = (request: string) =>
-    workspace.explain(request).map(one => [one.verdict.split(/:| at/)[0], one.deployments])
+    workspace.explain(request).map(one => [one.verdict.split(/:| at/)[0], one.targets])
   it('only those are asked that have what the question names', () => {
     assert.deepEqual(answerTo('eu/blue-shop-web -> eu/blue-shop-db 80'), [['Allowed', ['shop']]])
     assert.deepEqual(answerTo('eu/shop-web -> eu/blog 80'), [['Denied', ['blog', 'shop']]])
   })
-  it('each is a deployment', () => {
+  it('each is a target', () => {
     assert.deepEqual(
-      workspace.deployments().map(({ name, source }) => `${source} ${name}`),
+      workspace.targets().map(({ name, source }) => `${source} ${name}`),
       ['chart shop', 'chart blog'],
     )
   })
@@ -271,7 +271,7 @@ it('A test of a chart is not installed', () => {
   const hook = (name: string) => ({
     'templates/hook.yaml': `apiVersion: v1\nkind: Pod\nmetadata: { name: a, annotations: { helm.sh/hook: ${name} } }\n`,
   })
-  const count = (changed: Record<string, string>) => shopWith(changed).deployments()[0]?.objects ?? 0
+  const count = (changed: Record<string, string>) => shopWith(changed).targets()[0]?.objects ?? 0
   assert.deepEqual([count(hook('test')), count(hook('pre-install'))], [count({}), count({}) + 1])
 })
 

@@ -1,4 +1,4 @@
-/** The three properties of the choice of deployments, on random repositories with all sources. */
+/** The three properties of the choice of targets, on random repositories with all sources. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'

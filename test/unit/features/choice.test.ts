@@ -1,4 +1,4 @@
-/** Answers without a deployment, remarks about those that lose, and errors as evidence. */
+/** Answers without a target, remarks about those that lose, and errors as evidence. */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { allow, explain } from '../../../server/src/index.ts'
@@ -40,12 +40,12 @@ function ask(files: Files, request: string) {
 const ELSEWHERE = overlay('blog', granting('list').replaceAll('shop', 'blog'))
 
 test('there is no verdict if the files have nothing about the question, and the answer names what was not read', () => {
-  const { verdict, deployments } = ask({ ...ELSEWHERE, 'main.tf': '' }, LIST)
+  const { verdict, targets } = ask({ ...ELSEWHERE, 'main.tf': '' }, LIST)
   assert.match(
     verdict,
     /^Depends: These files have nothing about ServiceAccount shop\/web\. Did you mean blog\/web\? The files of Terraform are not read/,
   )
-  assert.deepEqual(deployments, [])
+  assert.deepEqual(targets, [])
 })
 
 test('what every account can do is still allowed', () =>
@@ -70,8 +70,8 @@ test('the highest version of a chart wins', () => {
     [`${version}/Chart.yaml`]: `apiVersion: v2\nname: web\nversion: ${version}`,
     [`${version}/templates/all.yaml`]: granting(verb),
   })
-  const { word, deployments } = ask({ ...chart('1.10.0', 'list'), ...chart('1.9.0', 'get') }, LIST)
-  assert.deepEqual([word, deployments], ['Allowed', ['1.10.0']])
+  const { word, targets } = ask({ ...chart('1.10.0', 'list'), ...chart('1.9.0', 'get') }, LIST)
+  assert.deepEqual([word, targets], ['Allowed', ['1.10.0']])
 })
 
 test('an answer about something that no entry point reaches says so', () => {
@@ -96,8 +96,8 @@ test('after an error, a kustomization with the account is taken to be in its nam
 test('of alternatives, an error is about those that deny', () => {
   const files = { ...overlay('dev', granting('list')), ...overlay('prod', granting('get')) }
   assert.equal(ask(files, LIST).reason, 'Allowed in dev. Denied in prod')
-  const { word, deployments } = ask(files, ERROR)
-  assert.deepEqual([word, deployments], ['Denied', ['prod']])
+  const { word, targets } = ask(files, ERROR)
+  assert.deepEqual([word, targets], ['Denied', ['prod']])
 })
 
 test('if the files allow what an error denies, the cluster must differ from them', () =>

@@ -106,7 +106,7 @@ replacements:
   })
   function outputOf(files: Files): string {
     const workspace = open(files, { presets: PRESETS })
-    return JSON.stringify([workspace.check(), workspace.explain(REQUEST), workspace.deployments()])
+    return JSON.stringify([workspace.check(), workspace.explain(REQUEST), workspace.targets()])
   }
 
   it('shows the value of a ConfigMap', () => assert.ok(outputOf(withSource('ConfigMap', 'data')).includes(VALUE)))

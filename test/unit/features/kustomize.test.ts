@@ -233,7 +233,7 @@ spec: { podSelector: { matchLabels: { app: web } } }
     assert.deepEqual(permissions(all, { user: 'system:serviceaccount:storage:operator' }).dependsOn, [])
     assert.deepEqual(whoMay(all, 'list pods -n web').dependsOn, ['whether prod is applied'])
     assert.deepEqual(reach(all).notes, ['This list is for prod. Not shown: test'])
-    assert.deepEqual(splitPageNotes(reach(all), []).deploymentNotes, reach(all).notes)
+    assert.deepEqual(splitPageNotes(reach(all), []).targetNotes, reach(all).notes)
   })
   it('are written as in the file in problems and suggestions', () => {
     const typo = OPERATOR.replace('name: reader }\nsubjects', 'name: raeder }\nsubjects')

@@ -33,9 +33,9 @@ const REQUESTS = ['system', 'prod'].flatMap(namespace =>
 const workspaceOf = memoizeByObject((texts: SourceText[]) => openWorkspace(texts))
 
 /** kustomize sorts labels, so their order can differ. */
-const answers = (texts: SourceText[], request: string, deployment?: string) =>
+const answers = (texts: SourceText[], request: string, target?: string) =>
   workspaceOf(texts)
-    .explain(request, { deployment })
+    .explain(request, { target })
     .map(({ outcome, verdict }) => [
       'allowed' in outcome && outcome.allowed,
       verdict.replace(/[\w./-]+=[\w.-]+(?:, ?[\w./-]+=[\w.-]+)+/g, labels => labels.split(/, ?/).sort().join()),
@@ -61,7 +61,7 @@ describe('The files have the problems of what kustomize builds with', () => {
   for (const project of [...SUPPORTED, SAME_NAMES, SHARED_WITH_ANOTHER, TWO_NAMESPACES]) {
     for (const overlay of project.overlays) {
       it(`${project.title}, overlay ${overlay}`, () => {
-        const found = openWorkspace(project.texts, { deployments: [{ kustomize: overlay }], presets: PRESETS }).check()
+        const found = openWorkspace(project.texts, { targets: [{ kustomize: overlay }], presets: PRESETS }).check()
         assert.deepEqual(rulesOf(found), rulesOf(check(readBuilt(project, overlay), { presets: PRESETS })))
       })
     }

@@ -33,7 +33,7 @@ it('An invalid request has a problem, and one to which no policy applies does no
   assert.match(invalid.problem?.message ?? '', /65535/)
 })
 
-it('An answer names its deployments, and a problem the overlays that have it', () => {
+it('An answer names its targets, and a problem the overlays that have it', () => {
   const patch = `patches: [{target: {name: db}, patch: '[{op: add, path: /spec/ingress/-, value: {ports: [{port: 0}]}}]'}]`
   const files = [
     DENY,
@@ -41,9 +41,7 @@ it('An answer names its deployments, and a problem the overlays that have it', (
     { uri: 'prod/kustomization.yaml', text: 'resources: [../base]' },
     { uri: 'test/kustomization.yaml', text: `resources: [../base]\n${patch}` },
   ]
-  assert.deepEqual(openWorkspace(files, { deployments: [{ kustomize: 'prod' }] }).explain(REQUEST)[0]?.deployments, [
-    'prod',
-  ])
+  assert.deepEqual(openWorkspace(files, { targets: [{ kustomize: 'prod' }] }).explain(REQUEST)[0]?.targets, ['prod'])
   const [problem, ...others] = openWorkspace(files).check()
   assert.deepEqual([problem?.uri, problem?.range.start.line, others], ['test/kustomization.yaml', 1, []])
   const broken = openWorkspace(files).withFile(DENY.uri, policy('{}').replace('ingress: {}', 'policyTypes: [In]'))
@@ -65,11 +63,9 @@ it('A question does not parse a file that cannot matter to it', () => {
 
 it('An overlay can end with a slash, and an unknown one is a problem', () => {
   const files = [DENY, { uri: 'base/kustomization.yaml', text: 'resources: [policy.yaml]' }]
-  assert.deepEqual(openWorkspace(files, { deployments: [{ kustomize: 'base/' }] }).explain(REQUEST)[0]?.deployments, [
-    'base',
-  ])
+  assert.deepEqual(openWorkspace(files, { targets: [{ kustomize: 'base/' }] }).explain(REQUEST)[0]?.targets, ['base'])
   assert.match(
-    openWorkspace(files, { deployments: [{ kustomize: 'bsae' }] }).check()[0]?.message ?? '',
+    openWorkspace(files, { targets: [{ kustomize: 'bsae' }] }).check()[0]?.message ?? '',
     /"bsae" has no kustomization/,
   )
 })

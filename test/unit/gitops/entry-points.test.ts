@@ -6,10 +6,10 @@ import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { runSync } from '../../../server/src/base/task.ts'
 import { textOfField } from '../../../server/src/objects/changed-tree.ts'
 import { createReader } from '../../../server/src/objects/struct-reader.ts'
-import { type Deployment, isEntryPoint, isSwitchedOn } from '../../../server/src/workspace/deployment.ts'
 import { readObjectName } from '../../../server/src/workspace/kustomize/resource.ts'
 import { createSnapshot, type SnapshotSettings } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
+import { isEntryPoint, isSwitchedOn, type Target } from '../../../server/src/workspace/target.ts'
 import { displayText } from '../../../server/src/yaml/placeholder.ts'
 import { isThorough } from '../../amount.ts'
 import {
@@ -30,8 +30,8 @@ import {
   URL,
 } from './files.ts'
 
-/** The entry points that are switched on, or all deployments if there are none. */
-function deployedIn(built: readonly Deployment[]): readonly Deployment[] {
+/** The entry points that are switched on, or all targets if there are none. */
+function deployedIn(built: readonly Target[]): readonly Target[] {
   const entryPoints = built.filter(isEntryPoint).filter(isSwitchedOn)
   return entryPoints.length > 0 ? entryPoints : built
 }
@@ -44,7 +44,7 @@ const snapshotOf = (files: Files, settings?: SnapshotSettings) =>
 
 /** For each entry point: its bindings with their roles, and its gaps. */
 function describe(files: Files, settings?: SnapshotSettings): string[] {
-  const deployed = deployedIn(runSync(snapshotOf(files, settings).deployments()).built)
+  const deployed = deployedIn(runSync(snapshotOf(files, settings).targets()).built)
   return deployed.flatMap(({ source, path, resources, gaps }) => {
     const bindings = resources.flatMap(({ object, optional }) => {
       const { namespace, name } = readObjectName(object)
@@ -532,7 +532,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
 for (const [title, files, ...expected] of CASES) test(title, () => assert.deepEqual(describe(files), expected))
 
 test('An optional ConfigMap that is missing is assumed to be absent', () => {
-  const [home] = open(release('valuesFrom: [{kind: ConfigMap, name: values, optional: true}]')).deployments()
+  const [home] = open(release('valuesFrom: [{kind: ConfigMap, name: values, optional: true}]')).targets()
   assert.deepEqual([home?.gaps, home?.assumptions], [[], ['no optional ConfigMap shop/values']])
 })
 
@@ -551,7 +551,7 @@ test('Unknown values only concern the answers that their release can change', ()
 
 test('A definition follows the entry point of a folder without a kustomization', () => {
   const files = { ...APP, ...cluster('dev'), ...cluster('prod') }
-  assert.deepEqual(describe(files, { deployments: [{ kustomize: 'clusters/prod/', name: 'live' }] }), [
+  assert.deepEqual(describe(files, { targets: [{ kustomize: 'clusters/prod/', name: 'live' }] }), [
     'live: prod/ada=view',
   ])
 })
@@ -601,7 +601,7 @@ test('A port becomes a number, and its place is still in the file', () => {
   })
   const [answer] = open(files).explain('shop/web -> shop/db 5432')
   assert.match(answer?.verdict ?? '', /^Allowed/)
-  assert.deepEqual([answer?.outcome.dependsOn, answer?.deployments, answer?.assumptions], [[], ['home'], []])
+  assert.deepEqual([answer?.outcome.dependsOn, answer?.targets, answer?.assumptions], [[], ['home'], []])
   assert.ok(placesOf(answer?.trace ?? []).includes('apps/web/all.yaml:7'))
   assert.match(open(files).explain('shop/web -> shop/db 80')[0]?.verdict ?? '', /^Denied: .*[Ii]ngress/)
 })
@@ -631,13 +631,13 @@ test('A problem of a patch or of values is reported where they are written', () 
   ])
 })
 
-test('What no entry point reaches is a deployment of its own, and answers if it is open or named', () => {
+test('What no entry point reaches is a target of its own, and answers if it is open or named', () => {
   const workspace = open({ ...release(''), 'old/binding.yaml': binding('old', 'edit', 'namespace: blog') })
   assert.deepEqual(
-    workspace.deployments().map(({ name, source }) => `${name}: ${source}`),
+    workspace.targets().map(({ name, source }) => `${name}: ${source}`),
     ['home: entry point', 'old/binding.yaml: files'],
   )
-  const verdicts = [{}, { openFile: 'old/binding.yaml' }, { deployment: 'old/binding.yaml' }].map(
+  const verdicts = [{}, { openFile: 'old/binding.yaml' }, { target: 'old/binding.yaml' }].map(
     options => workspace.explain('get pods -n blog --as ada', options)[0]?.verdict.split(/\W/)[0],
   )
   assert.deepEqual(verdicts, ['Denied', 'Allowed', 'Allowed'])
@@ -652,7 +652,7 @@ test('An edit builds and renders nothing that it does not touch', () => {
     'b/binding.yaml': binding(),
   })
   const objectsOf = (snapshot: typeof before) =>
-    deployedIn(runSync(snapshot.deployments()).built).flatMap(({ resources }) => resources.map(({ object }) => object))
+    deployedIn(runSync(snapshot.targets()).built).flatMap(({ resources }) => resources.map(({ object }) => object))
   const known = new Set(objectsOf(before))
   const after = before.withFiles([['a/one.yaml', fileOfText({ uri: 'a/one.yaml', text: binding('renamed') })]])
   assert.deepEqual(

@@ -16,7 +16,7 @@ function allowedNamespaces(files: Files, namespaces: readonly string[]): string[
 
 const entryPointOf = (files: Files) =>
   open(files)
-    .deployments()
+    .targets()
     .find(({ source }) => source === 'entry point')
 
 const withSet = (generator: string, name: string, rest = ''): Files => ({
@@ -47,7 +47,7 @@ test('Another label of the cluster is a gap', () => {
   ])
     assert.match(
       open(files)
-        .deployments()
+        .targets()
         .flatMap(({ gaps }) => gaps)
         .join(),
       /needs a label or an annotation of a cluster/,

@@ -11,7 +11,7 @@ const rulesIn = (files: Files) =>
 const TO_PODS = policy('out', 'policyTypes: [Egress]\negress: [{to: [{podSelector: {}}]}]')
 const REMOTE = 'https://example.com/app.yaml'
 
-test('A remote resource can only provide what its own deployment lacks', () => {
+test('A remote resource can only provide what its own target lacks', () => {
   const isReported = (own: string) =>
     rulesIn({
       'shop/kustomization.yaml': `resources: [all.yaml, ${own}]`,
@@ -63,7 +63,7 @@ test('kustomize accepts a cluster-wide custom resource twice if it moves the cop
       'base/kustomization.yaml': 'resources: [all.yaml]',
       'base/all.yaml': object('cilium.io/v2', 'CiliumClusterwideNetworkPolicy', 'all', 'spec: {endpointSelector: {}}'),
     })
-      .deployments()
+      .targets()
       .flatMap(({ gaps }) => gaps).length
   assert.deepEqual(['b', 'a'].map(gapsWith), [0, 1])
 })

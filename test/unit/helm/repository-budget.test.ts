@@ -17,7 +17,7 @@ const chartsWith = (count: number, path: string, content: string | Uint8Array): 
 
 const gapsIn = (files: SourceText[]): string[] =>
   openWorkspace(files)
-    .deployments()
+    .targets()
     .flatMap(({ gaps }) => gaps)
 
 /** It takes many steps in little time. */

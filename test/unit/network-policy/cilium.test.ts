@@ -385,7 +385,7 @@ describe('The answer under Cilium', () => {
     )
   })
 
-  it('counts the policies of another deployment, also if both define the same namespace', () => {
+  it('counts the policies of another target, also if both define the same namespace', () => {
     const files = Object.entries({
       'apps/kustomization.yaml': 'resources: [pods.yaml]',
       'apps/pods.yaml': withPods(),

@@ -156,7 +156,7 @@ describe('an address in a setting', () => {
   })
 })
 
-describe('the deployment', () => {
+describe('the target', () => {
   const overlay = (resources: string) => ({
     'a/kustomization.yaml': `resources: [${resources}]`,
     'a/all.yaml': textWith({}),

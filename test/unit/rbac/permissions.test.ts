@@ -120,7 +120,7 @@ describe('Who may do something', () => {
       holders: [],
       byDefault: [],
       dependsOn: [],
-      deployments: [],
+      targets: [],
       assumptions: [],
       notes: [],
       problem: { message: 'This is not a request to the API server.', offset: 0 },

@@ -14,6 +14,7 @@ export const findFlagFileReferences = (object: KubernetesObject, servers: readon
   FILES.flatMap(([flag, isContent]) => {
     const given = object.memo(readServerContext)?.flags.given.get(flag)
     const leadsTo = (referencedObject: KubernetesObject) =>
-      isContent(referencedObject) && findServersUsingFile(referencedObject.uri, flag, servers).some(server => isSameObject(server, object))
+      isContent(referencedObject) &&
+      findServersUsingFile(referencedObject.uri, flag, servers).some(server => isSameObject(server, object))
     return given ? [{ object, at: atEntry(given.path), leadsTo }] : []
   })

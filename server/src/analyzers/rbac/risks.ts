@@ -109,7 +109,9 @@ function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
     ),
   ]
   return verbs.every(verb =>
-    requestTargets.every(requestTarget => rules.some(otherRule => roleRuleCovers(otherRule, { ...rule, ...requestTarget, verbs: [verb] }))),
+    requestTargets.every(requestTarget =>
+      rules.some(otherRule => roleRuleCovers(otherRule, { ...rule, ...requestTarget, verbs: [verb] })),
+    ),
   )
 }
 

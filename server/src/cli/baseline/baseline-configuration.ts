@@ -6,7 +6,7 @@ import { CONFIG_FILE } from '../../config/config.ts'
 import type { UnreadChange } from '../../features/diff/account.ts'
 import type { ConfigFile } from '../../node/files/configuration.ts'
 import type { FileTree } from '../../node/files/tree.ts'
-import { createCliConfigFinder } from '../deployment.ts'
+import { createCliConfigFinder } from '../target.ts'
 import type { Terminal } from '../terminal.ts'
 
 export interface BaselineConfiguration {
@@ -53,6 +53,6 @@ function changedConfigurations(
 /** Those that can change an answer. The paths in them start at the folder of the file. */
 function settingsOf(file: ConfigFile | undefined) {
   const { presets, rules, operations, ...settings } = file?.config ?? {}
-  const hasPaths = settings.ignore !== undefined || settings.deployments !== undefined
+  const hasPaths = settings.ignore !== undefined || settings.targets !== undefined
   return { ...settings, folder: file && hasPaths ? dirname(file.uri) : undefined }
 }

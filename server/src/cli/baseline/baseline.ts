@@ -7,9 +7,9 @@ import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { describeSystemError, TooLargeError } from '../../node/files/read-file.ts'
 import { DISK, type FileTree } from '../../node/files/tree.ts'
 import { CommandError } from '../command.ts'
-import { type DeploymentValues, pathsOrDefault } from '../deployment.ts'
 import { findInputFiles, isFoundGoFile, parseFileDescriptor } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
+import { pathsOrDefault, type TargetValues } from '../target.ts'
 import type { Terminal } from '../terminal.ts'
 import { readInputFiles } from '../text-file.ts'
 import { withLineEndsOf } from './line-ends.ts'
@@ -119,7 +119,7 @@ export async function readBaselineFiles(option: string, terminal: Terminal) {
 export async function readBaselineTexts(
   option: string,
   words: readonly string[],
-  values: DeploymentValues,
+  values: TargetValues,
   terminal: Terminal,
 ): Promise<SourceText[]> {
   if (!option.startsWith(GIT)) return readBaselineFiles(option, terminal)

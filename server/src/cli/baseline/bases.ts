@@ -1,4 +1,4 @@
-/** What kustomizations read besides the files that PATH names. A change there changes their deployments, so diff compares it. */
+/** What kustomizations read besides the files that PATH names. A change there changes their targets, so diff compares it. */
 
 import { dirname, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
@@ -7,9 +7,9 @@ import type { ChartReader } from '../../node/files/chart-files.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { isKustomization, KUSTOMIZATION_FILES, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../../workspace/source-file.ts'
-import { kustomizeFileAt } from '../deployment-files.ts'
 import type { FilesToCheck } from '../files-to-check.ts'
 import { type FileGroup, findMissingFiles } from '../group.ts'
+import { kustomizeFileAt } from '../target-files.ts'
 import type { FindReferences } from './references.ts'
 
 export function withKustomizeBases(input: FilesToCheck, findReferences: FindReferences, cwd: string): FilesToCheck {

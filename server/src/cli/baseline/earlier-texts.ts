@@ -33,6 +33,6 @@ export async function withEarlierTexts(current: FilesToCheck, baseline: Baseline
   return { ...current, groups, reader: createChartReader(tree, cwd, current.reader.checkPath, () => {}) }
 }
 
-/** The files of a defined deployment depend on what its kustomizations and charts say. */
+/** The files of a defined target depend on what its kustomizations and charts say. */
 const isFoundByPaths = ({ input, config }: FileGroup): boolean =>
-  input !== 'options' && config?.config.deployments === undefined
+  input !== 'options' && config?.config.targets === undefined

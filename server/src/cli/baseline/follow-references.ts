@@ -12,7 +12,7 @@ import type { FileTree } from '../../node/files/tree.ts'
 import type { FoundFile } from '../../node/files/walk.ts'
 import { VERSIONS } from '../../objects/changes.ts'
 import { isChartFile } from '../../workspace/charts/find-charts.ts'
-import { kustomizeFileAt } from '../deployment-files.ts'
+import { kustomizeFileAt } from '../target-files.ts'
 import { listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from './both-versions.ts'
 import type { Reference } from './references.ts'
 

@@ -15,17 +15,17 @@ import type { Versions } from '../../objects/changes.ts'
 import { withAllFiles } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
 import { CommandError, type OnMissing } from '../command.ts'
-import {
-  type DeploymentValues,
-  expandDeploymentOption,
-  filterGroupsByDeployment,
-  isExternalDeployment,
-  pathsOrDefault,
-} from '../deployment.ts'
 import { parseFileDescriptor } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { type FileGroup, openGroupsAsCluster } from '../group.ts'
 import { runWithProgress } from '../progress.ts'
+import {
+  expandTargetOption,
+  filterGroupsByTarget,
+  isExternalTarget,
+  pathsOrDefault,
+  type TargetValues,
+} from '../target.ts'
 import type { Terminal } from '../terminal.ts'
 import { type Baseline, isTreeBaseline, openBaseline, readBaselineFiles } from './baseline.ts'
 import { openBaselineConfiguration } from './baseline-configuration.ts'
@@ -38,7 +38,7 @@ import { findUnreadChanges } from './unread-changes.ts'
 export interface Comparison {
   baseline: string
   words: readonly string[]
-  values: DeploymentValues
+  values: TargetValues
   given: CheckOptions
 }
 
@@ -46,7 +46,7 @@ export async function diffAgainstBaseline(comparison: Comparison, given: Termina
   const terminal = { ...given, tree: cacheTreeReads(given.tree) }
   if (!isTreeBaseline(comparison.baseline, terminal)) return compareFiles(comparison, terminal)
   const baseline = openTreeBaseline(comparison, terminal)
-  if (comparison.values.deployment === undefined && baseline.findChangeExtent() === 'nothing') {
+  if (comparison.values.target === undefined && baseline.findChangeExtent() === 'nothing') {
     // The files are still read once, so that a wrong PATH or configuration is reported.
     const { groups } = await read(comparison, terminal)
     return joinDiffs([{ notes: describeUntrackedFiles(groups, baseline) }])
@@ -117,8 +117,8 @@ export async function readBothVersions(comparison: Comparison, baseline: Baselin
 }
 
 function read({ words, values: typed, given }: Comparison, terminal: Terminal, onMissing?: OnMissing) {
-  const values = expandDeploymentOption(typed, terminal)
-  if (isExternalDeployment(values))
+  const values = expandTargetOption(typed, terminal)
+  if (isExternalTarget(values))
     throw new CommandError('diff cannot use --external or --context. Save both outputs, and use --baseline OLD NEW.')
   return readFilesToCheck(pathsOrDefault(words, values), terminal, values, given, {}, onMissing)
 }
@@ -142,7 +142,7 @@ function compare(
   unreadChanges: readonly UnreadChange[] = [],
 ): Diff {
   const isSame = unreadChanges.length === 0 && isSameGroups(groups.before, groups.after)
-  if (isSame && values.deployment === undefined) return joinDiffs([])
+  if (isSame && values.target === undefined) return joinDiffs([])
   const [was, now] = [openGroupsAsCluster(groups.before, given), openGroupsAsCluster(groups.after, given)]
   // Both versions share equal files, except those whose objects only one of them has read.
   const isAround = new Set(was.group.around.map(({ uri }) => uri))
@@ -152,9 +152,9 @@ function compare(
   ]
   const shared = now.snapshot.withFiles(differing.map(({ uri }) => [uri, undefined]))
   const before = withAllFiles(shared, [...was.snapshot.files.values()]).withDefinitions(was.group.definitions)
-  const deployment = filterGroupsByDeployment([now, { snapshot: before }], values.deployment)[0]?.deployment
+  const target = filterGroupsByTarget([now, { snapshot: before }], values.target)[0]?.target
   return runWithProgress(
-    diffSnapshots({ before, after: now.snapshot }, { ...now.options, deployment, unreadChanges }),
+    diffSnapshots({ before, after: now.snapshot }, { ...now.options, target, unreadChanges }),
     'Comparing the versions',
     terminal,
   )

@@ -8,7 +8,6 @@ import { describeSystemError } from '../../node/files/read-file.ts'
 import { runUninterrupted } from '../../node/files/uninterrupted.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
-import { expandDeploymentOption, isExternalDeployment } from '../deployment.ts'
 import { PATHS_HELP, parseFileDescriptor } from '../files.ts'
 import { ALLOW_FORMATS, formatAllowance } from '../formats/allow.ts'
 import type { FileChange } from '../formats/patch.ts'
@@ -17,6 +16,7 @@ import type { OpenGroup } from '../group.ts'
 import { formatOption } from '../options.ts'
 import { runWithProgress } from '../progress.ts'
 import { openQuestions, QUESTION_OPTIONS } from '../questions.ts'
+import { expandTargetOption, isExternalTarget } from '../target.ts'
 import type { Terminal } from '../terminal.ts'
 import { type TextFile, writeTextFile } from '../text-file.ts'
 
@@ -53,7 +53,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const { values, positionals } = args
   const format = values.format ?? 'text'
   const isPiped = positionals.some(word => parseFileDescriptor(word) !== undefined)
-  if (values.write && (isPiped || isExternalDeployment(expandDeploymentOption(values, terminal))))
+  if (values.write && (isPiped || isExternalTarget(expandTargetOption(values, terminal))))
     throw new CommandError('--write cannot be used with objects from standard input, --external or --context.')
   const { lines, chosen, together } = await openQuestions('allow', args, terminal)
   const requests: Request[] = []
@@ -63,10 +63,10 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   if (broken && values.write) throw new CommandError(`correct ${broken.uri} first, because it can exclude files.`)
   // A file that cannot be read can change what an edit opens.
   if (terminal.hasFailed()) return 2
-  const { snapshot, options, deployment } = together
+  const { snapshot, options, target } = together
   const isLog = values.requests !== undefined
   const allowance = runWithProgress(
-    allowRequests(requests, snapshot, { ...options, deployment, isLog, exact: values.exact }),
+    allowRequests(requests, snapshot, { ...options, target, isLog, exact: values.exact }),
     'Looking for an edit',
     terminal,
   )

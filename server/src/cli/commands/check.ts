@@ -14,18 +14,11 @@ import { readBaselineTexts } from '../baseline/baseline.ts'
 import { checkGroupFiles } from '../check-files.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
-import {
-  type DeploymentValues,
-  expandDeploymentOption,
-  filterGroupsByDeployment,
-  isExternalDeployment,
-  pathsOrDefault,
-} from '../deployment.ts'
 import { PATHS_HELP } from '../files.ts'
 import { type FilesToCheck, readFilesToCheck } from '../files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
 import { type FileChange, formatPatch } from '../formats/patch.ts'
-import { deploymentsOfGroup, reportGaps } from '../gaps.ts'
+import { reportGaps, targetsOfGroup } from '../gaps.ts'
 import { createObjectNamer, type FileGroup, type OpenGroup, openFileGroup, resolveCheckOptions } from '../group.ts'
 import { INPUT_OPTIONS } from '../input-options.ts'
 import { withNamedChart } from '../named-chart.ts'
@@ -47,6 +40,13 @@ import {
   riskOfFixes,
   SEVERITIES,
 } from '../report.ts'
+import {
+  expandTargetOption,
+  filterGroupsByTarget,
+  isExternalTarget,
+  pathsOrDefault,
+  type TargetValues,
+} from '../target.ts'
 import { isStdinRedirected, type Terminal } from '../terminal.ts'
 import { type TextFile, writeTextFile } from '../text-file.ts'
 
@@ -107,7 +107,7 @@ export const checkCommand: Command<typeof OPTIONS> = {
 
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { values: typed, positionals } = withNamedChart(args, terminal)
-  const values = expandDeploymentOption(typed, terminal)
+  const values = expandTargetOption(typed, terminal)
   const format = values.format ?? 'text'
   const severity = values.severity
   const failOn = values['fail-on'] ?? 'error'
@@ -130,9 +130,9 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const baseline =
     values.baseline === undefined ? undefined : await readBaselineTexts(values.baseline, positionals, values, terminal)
   if (values.fix) failIncomplete(workload.groups, terminal)
-  const opened = filterGroupsByDeployment(
+  const opened = filterGroupsByTarget(
     workload.groups.map(group => openFileGroup(group, { ...given, baseline })),
-    values.deployment,
+    values.target,
   ).map(group => withOwnFiles(group, terminal))
   const results = opened.map(group => checkGroup(group, { ...values, least }, terminal))
   reportGaps(opened, terminal)
@@ -166,7 +166,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   return isFailedReport(report) ? 1 : 0
 }
 
-interface ModeOptions extends DeploymentValues, Omit<FixOptions, 'least'> {
+interface ModeOptions extends TargetValues, Omit<FixOptions, 'least'> {
   'dry-run'?: boolean | undefined
   format?: string | undefined
   baseline?: string | undefined
@@ -175,7 +175,7 @@ interface ModeOptions extends DeploymentValues, Omit<FixOptions, 'least'> {
 function rejectConflictingOptions(values: ModeOptions, paths: readonly string[]): void {
   const { fix, unsafe, 'dry-run': isDryRun, format = 'text', baseline } = values
   if (fix && paths.includes('-')) throw new CommandError('--fix cannot be used with standard input.')
-  if (isExternalDeployment(values) && (fix || baseline?.startsWith('git:')))
+  if (isExternalTarget(values) && (fix || baseline?.startsWith('git:')))
     throw new CommandError('--fix and --baseline git:REV cannot be used with --external or --context.')
   if (unsafe && !fix) throw new CommandError('--unsafe needs --fix.')
   if (isDryRun && !fix) throw new CommandError('--dry-run needs --fix.')
@@ -208,11 +208,11 @@ interface GroupResult extends OpenGroup {
   rejected: string[]
 }
 
-/** With --deployment, the files of other deployments are only read. */
+/** With --target, the files of other targets are only read. */
 function withOwnFiles(opened: OpenGroup, terminal: Terminal): OpenGroup {
-  const { group, snapshot, deployment } = opened
-  if (deployment === undefined) return opened
-  const deployedFiles = new Set(deploymentsOfGroup(opened, terminal).flatMap(({ files }) => [...files]))
+  const { group, snapshot, target } = opened
+  if (target === undefined) return opened
+  const deployedFiles = new Set(targetsOfGroup(opened, terminal).flatMap(({ files }) => [...files]))
   const others = [...snapshot.files.values()].filter(({ path }) => !deployedFiles.has(path))
   const files = group.files.filter(({ uri }) => deployedFiles.has(resolvePath(uri)))
   const around = [...new Set([...group.around, ...others])]

@@ -16,13 +16,6 @@ import { isTreeBaseline } from '../baseline/baseline.ts'
 import { openTreeBaseline, readBothVersions } from '../baseline/versions.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
-import {
-  type DeploymentValues,
-  expandDeploymentOption,
-  filterGroupsByDeployment,
-  isExternalDeployment,
-  pathsOrDefault,
-} from '../deployment.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { type FileGroup, type OpenGroup, openFileGroup, openGroupsAsCluster } from '../group.ts'
@@ -30,6 +23,13 @@ import { IN_PROCESS_OPTIONS } from '../input-options.ts'
 import { withNamedChart } from '../named-chart.ts'
 import { NAMESPACE_OPTION, parseNamespaceOption, requireSingleVersion, VERSION_OPTION } from '../options.ts'
 import { BUILDING, runWithProgress } from '../progress.ts'
+import {
+  expandTargetOption,
+  filterGroupsByTarget,
+  isExternalTarget,
+  pathsOrDefault,
+  type TargetValues,
+} from '../target.ts'
 import type { Terminal } from '../terminal.ts'
 
 const OPTIONS = {
@@ -61,7 +61,7 @@ export const downloadCommand: Command<typeof OPTIONS> = {
 
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { values, positionals: words } = withNamedChart(args, terminal)
-  if (isExternalDeployment(expandDeploymentOption(values, terminal)))
+  if (isExternalTarget(expandTargetOption(values, terminal)))
     throw new CommandError('download cannot use --external or --context.')
   const given = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'download'),
@@ -71,8 +71,8 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const opened = versions.flatMap(groups => openAsCommandsDo(groups, given))
   const findMissing = async (findDownload: FindDownload) => {
     const current = opened.map(({ snapshot }) => ({ snapshot: snapshot.withDownloads(findDownload) }))
-    return filterGroupsByDeployment(current, values.deployment).flatMap(({ snapshot, deployment }) =>
-      runWithProgress(findMissingSources(snapshot, { deployment }), BUILDING, terminal),
+    return filterGroupsByTarget(current, values.target).flatMap(({ snapshot, target }) =>
+      runWithProgress(findMissingSources(snapshot, { target }), BUILDING, terminal),
     )
   }
   const options = { folder: downloadCacheFolder(), update: values.update, findMissing }
@@ -82,7 +82,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
 
 async function readAllVersions(
   words: readonly string[],
-  typed: DeploymentValues & { baseline?: string },
+  typed: TargetValues & { baseline?: string },
   given: CheckOptions,
   terminal: Terminal,
 ): Promise<FileGroup[][]> {
@@ -92,7 +92,7 @@ async function readAllVersions(
     const { before, after } = await readBothVersions(comparison, openTreeBaseline(comparison, terminal), terminal)
     return [after.groups, before.groups]
   }
-  const values = expandDeploymentOption(typed, terminal)
+  const values = expandTargetOption(typed, terminal)
   const current = await readFilesToCheck(pathsOrDefault(words, values), terminal, values, given)
   if (baseline === undefined) return [current.groups]
   return [current.groups, (await readFilesToCheck([baseline], terminal, {}, given)).groups]

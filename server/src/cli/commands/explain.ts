@@ -44,12 +44,8 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const format = args.values.format ?? 'text'
   const { lines, explainedErrors, chosen } = await openQuestions('explain', args, terminal)
   const answer = (request: Request) =>
-    chosen.flatMap(({ snapshot, options, deployment }) =>
-      runWithProgress(
-        explainRequest(request, snapshot, { ...options, deployment }),
-        'Explaining the request',
-        terminal,
-      ),
+    chosen.flatMap(({ snapshot, options, target }) =>
+      runWithProgress(explainRequest(request, snapshot, { ...options, target }), 'Explaining the request', terminal),
     )
   const isVerbose = args.values.verbose === true
   const view = { ...terminal, isVerbose, nameObject: createObjectNamer(chosen.map(({ group }) => group)) }

@@ -6,7 +6,6 @@ import { getRequestFiles } from '../../workspace/request-files.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
-import { expandDeploymentOption, pathsOrDefault } from '../deployment.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { formatJsonOutput } from '../formats/json.ts'
@@ -20,6 +19,7 @@ import { runWithProgress } from '../progress.ts'
 import type { View } from '../report.ts'
 import { REQUEST_OPTIONS, withRequestFlags } from '../request-arguments.ts'
 import { clusterQuestionOfRequests } from '../requests.ts'
+import { expandTargetOption, pathsOrDefault } from '../target.ts'
 import type { Terminal } from '../terminal.ts'
 
 const FORMATS = ['text', 'json'] as const
@@ -53,7 +53,7 @@ export const permissionsCommand: Command<typeof OPTIONS> = {
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { values: typed, positionals: paths } = withNamedChart(args, terminal)
   const request = typed.request === undefined ? undefined : withRequestFlags(typed.request, typed)
-  const values = expandDeploymentOption(typed, terminal)
+  const values = expandTargetOption(typed, terminal)
   const format = values.format ?? 'text'
   if (request === undefined && (values.as === undefined || (values.subresource ?? values.selector) !== undefined)) {
     throw new CommandError('permissions needs either --as USER or a request, such as "get secrets".')
@@ -63,7 +63,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     ...clusterQuestionOfRequests(request === undefined ? [] : [request]),
     analyzers: ['rbac'],
   })
-  const opened = openGroupsAsCluster(groups, given, values.deployment)
+  const opened = openGroupsAsCluster(groups, given, values.target)
   reportMissingBases([opened], terminal)
   const { snapshot, options } = opened
   const view = { ...terminal, nameObject: createObjectNamer(groups) }

@@ -13,7 +13,6 @@ import { formatCommandLine } from '../arguments.ts'
 import { createPaint } from '../color.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
-import { expandDeploymentOption, pathsOrDefault } from '../deployment.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { formatJsonOutput } from '../formats/json.ts'
@@ -30,6 +29,7 @@ import {
   requireSingleVersion,
 } from '../options.ts'
 import { runWithProgress } from '../progress.ts'
+import { expandTargetOption, pathsOrDefault } from '../target.ts'
 import type { Terminal } from '../terminal.ts'
 
 const OPTIONS = {
@@ -60,7 +60,7 @@ export const reachCommand: Command<typeof OPTIONS> = {
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { values: typed, positionals } = withNamedChart(args, terminal)
   rejectWorkloadsAsPaths(positionals, terminal.cwd)
-  const values = expandDeploymentOption(typed, terminal)
+  const values = expandTargetOption(typed, terminal)
   const { workload } = values
   const format = values.format ?? 'text'
   if (workload !== undefined && !/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
@@ -75,7 +75,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     analyzers: ['network-policy'],
     namespaces: workload?.includes('/') ? [parseScope(workload).namespace] : [],
   })
-  const opened = openGroupsAsCluster(groups, options, values.deployment)
+  const opened = openGroupsAsCluster(groups, options, values.target)
   reportMissingBases([opened], terminal)
   const { snapshot, options: settings } = opened
   const mostConnections = format === 'json' ? undefined : READABLE

@@ -6,11 +6,10 @@ import { createSnapshot } from '../../workspace/snapshot.ts'
 import { wholeFile } from '../../workspace/source-file.ts'
 import type { Command, ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
-import { definesDeployment, expandDeploymentOption, filterGroupsByDeployment, pathsOrDefault } from '../deployment.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { formatServedYaml } from '../formats/served.ts'
-import { deploymentsOfGroup, reportGaps } from '../gaps.ts'
+import { reportGaps, targetsOfGroup } from '../gaps.ts'
 import { describeSearchedInput, type FileGroup, openFileGroup, resolveCheckOptions } from '../group.ts'
 import { INPUT_OPTIONS } from '../input-options.ts'
 import { withNamedChart } from '../named-chart.ts'
@@ -22,6 +21,7 @@ import {
   requireSingleVersion,
 } from '../options.ts'
 import { iterateWithProgress } from '../progress.ts'
+import { definesTarget, expandTargetOption, filterGroupsByTarget, pathsOrDefault } from '../target.ts'
 import type { Terminal } from '../terminal.ts'
 
 const OPTIONS = {
@@ -40,7 +40,7 @@ export const servedCommand: Command<typeof OPTIONS> = {
   ],
   usage: ['[OPTIONS] [PATH…]'],
   notes: [
-    'Prints network policies, roles, bindings, ServiceAccounts and CSIDrivers with defaults and without unknown fields. A comment explains each difference. With -k, --helm or --deployment, all built objects are printed.',
+    'Prints network policies, roles, bindings, ServiceAccounts and CSIDrivers with defaults and without unknown fields. A comment explains each difference. With -k, --helm or --target, all built objects are printed.',
     PATHS_HELP,
   ],
   options: OPTIONS,
@@ -51,7 +51,7 @@ export const servedCommand: Command<typeof OPTIONS> = {
 
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { values: typed, positionals } = withNamedChart(args, terminal)
-  const values = expandDeploymentOption(typed, terminal)
+  const values = expandTargetOption(typed, terminal)
   const given = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'served'),
     featureGates: parseFeatureGatesOption(values['feature-gates']),
@@ -61,8 +61,8 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     onlyPolicies: true,
   })
   const results =
-    definesDeployment(values) || values.deployment !== undefined
-      ? serveDeployments(groups, given, values.deployment, terminal)
+    definesTarget(values) || values.target !== undefined
+      ? serveTargets(groups, given, values.target, terminal)
       : groups.flatMap(group =>
           Array.from(iterateWithProgress(group.files, 'Checking files', terminal), file =>
             serveText(file, resolveCheckOptions(group, given)),
@@ -85,7 +85,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
 /** What no answer needs, and so only kustomize itself builds. */
 const NOT_BUILT = /^(?:images|replicas|configMapGenerator|secretGenerator):/m
 
-function serveDeployments(
+function serveTargets(
   groups: readonly FileGroup[],
   given: CheckOptions,
   name: string | undefined,
@@ -98,10 +98,10 @@ function serveDeployments(
     )
     return { ...opened, snapshot: createSnapshot(files, snapshot.settings) }
   })
-  const chosen = filterGroupsByDeployment(whole, name)
+  const chosen = filterGroupsByTarget(whole, name)
   reportGaps(chosen, terminal)
   return chosen.flatMap(opened =>
-    deploymentsOfGroup(opened, terminal).map(({ source, path, files, resources }) => {
+    targetsOfGroup(opened, terminal).map(({ source, path, files, resources }) => {
       const { fileAt } = opened.snapshot.project()
       if ([...files].some(filePath => isKustomization(filePath) && NOT_BUILT.test(fileAt(filePath)?.text() ?? '')))
         terminal.err(

@@ -154,14 +154,14 @@ function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
 
 const RESULTS = { '+': 'match', '-': 'no-match', '~': 'depends', '?': 'depends', '=': 'match' } as const
 
-function blockRows({ location, deployments, lines }: Block, paint: Paint): Row[] {
+function blockRows({ location, targets, lines }: Block, paint: Paint): Row[] {
   const file = location && formatFileLine(location.uri, location.range)
   const place = location && `${location.isRemoved ? 'removed ' : ''}${location.object} at ${file}`
   // The name of a file already shows the folder or chart that it is in.
   const isEvident =
-    deployments.length === 1 &&
-    deployments.every(deployment => ['', '.'].includes(deployment) || `${location?.uri}/`.startsWith(`${deployment}/`))
-  const cause = [place, !isEvident && `for ${formatShortList(deployments, unquoted)}`].filter(Boolean).join(', ')
+    targets.length === 1 &&
+    targets.every(target => ['', '.'].includes(target) || `${location?.uri}/`.startsWith(`${target}/`))
+  const cause = [place, !isEvident && `for ${formatShortList(targets, unquoted)}`].filter(Boolean).join(', ')
   const lineText = ({ sign, text, danger, gap }: Line) =>
     `  ${paint.result(RESULTS[sign], `${sign} ${toPrintableLine(text)}`)}` +
     (danger ? `  ${paint.bold(paint.severity('error', `! ${toPrintableLine(danger)}`))}` : '') +

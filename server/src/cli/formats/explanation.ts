@@ -1,4 +1,4 @@
-import { formatDeploymentLines, formatFileLine, formatHeadline, RESULT_OF_WORD, SIGNS } from '../../api/answer-notes.ts'
+import { formatFileLine, formatHeadline, formatTargetLines, RESULT_OF_WORD, SIGNS } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import { type OutlineRow, outlineAnswer } from '../../api/outline.ts'
 import type { Request } from '../../api/request.ts'
@@ -67,7 +67,7 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
       `${paint.bold(paint.result(result, `${SIGNS[result]} ${formatHeadline(explanation)}`))}  ${title}`,
       ...listSentences(explanation).map(sentence => formatSentence(sentence, paint, view)),
       ...explanation.notes.map(toPrintableLine),
-      ...formatDeploymentLines({ ...explanation, notes: [] }).map(line => paint.dim(toPrintableLine(line))),
+      ...formatTargetLines({ ...explanation, notes: [] }).map(line => paint.dim(toPrintableLine(line))),
       ...drawn(toBranches(outlineAnswer(explanation), paint, view)),
       '',
     ].join('\n')

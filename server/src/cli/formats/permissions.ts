@@ -1,9 +1,9 @@
 import {
   formatBindingVia,
   formatDependsOnLines,
-  formatDeploymentLines,
   formatFileLine,
   formatHolderName,
+  formatTargetLines,
   namespaceInWords,
   sourceInWords,
 } from '../../api/answer-notes.ts'
@@ -72,7 +72,7 @@ export function formatHoldersText(
 const noteLines = ({ dependsOn, byDefault, ...about }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
   ...formatDependsOnLines(dependsOn).map(line => `${paint.result('depends', '?')} ${wrapLine(line).join('\n')}`),
   ...formatDefaultGrants(byDefault),
-  ...formatDeploymentLines(about).flatMap(line => wrapLine(line).map(paint.dim)),
+  ...formatTargetLines(about).flatMap(line => wrapLine(line).map(paint.dim)),
 ]
 
 /** One line, or one for each subject if that is too long. */

@@ -8,7 +8,7 @@ import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
-import { renewBudget, type Snapshot, snapshotForDeployment } from '../../workspace/snapshot.ts'
+import { renewBudget, type Snapshot, snapshotForTarget } from '../../workspace/snapshot.ts'
 import { readRequestInput } from '../query/explain.ts'
 import { describeEdit } from './describe.ts'
 import { logLess, NOT_DENIED, wasAuthorized } from './log-less.ts'
@@ -35,7 +35,7 @@ export function* allowRequests(
   given: Snapshot,
   { isLog = false, ...options }: AllowSettings,
 ): Task<Allowance> {
-  const snapshot = snapshotForDeployment(given, options)
+  const snapshot = snapshotForTarget(given, options)
   const needed = requests.filter(request => !('verb' in request && request.isOptional))
   const distinct = distinctBy(needed, request => JSON.stringify(request))
   const [first] = distinct
@@ -63,7 +63,7 @@ export function* allowRequests(
 }
 
 /**
- * Searches the edits for the first deployment that denies. If other copies of the objects deny too, edits for them
+ * Searches the edits for the first target that denies. If other copies of the objects deny too, edits for them
  * follow.
  */
 function* findEdits(requests: readonly Request[], common: Omit<Search, 'questions'>): Task<Allowance> {

@@ -8,10 +8,10 @@ import type { Diff, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
-import { isSwitchedOn } from '../../workspace/deployment.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { findOtherDenyingDeployments } from './question.ts'
+import { isSwitchedOn } from '../../workspace/target.ts'
+import { findOtherDenyingTargets } from './question.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 import { findUnstatedEffects } from './verified-edit.ts'
 
@@ -22,14 +22,14 @@ export function* describeEdit(verified: VerifiedEdit, { start, questions, option
   const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]
   const denied = questions.filter(({ copy }) => copy)
   const copies = yield* mapTask(printed.length > 0 ? [] : denied, question =>
-    findOtherDenyingDeployments(edit.snapshot, question, options),
+    findOtherDenyingTargets(edit.snapshot, question, options),
   )
   const otherCopies = [...new Set(copies.flat())]
   const switches = new Set(denied.flatMap(({ copy }) => copy?.switchTitle ?? []))
   const sentences = [
     ...remediesInWords(remedies),
     ...Array.from(switches, title => `This applies with ${title}`),
-    ...sentenceAbout('It changes', yield* changedDeployments(edit), 2),
+    ...sentenceAbout('It changes', yield* changedTargets(edit), 2),
     ...(addsAddressToTemplate(edit, start.snapshot) ? ['The address is then fixed for every user of the chart'] : []),
     ...sentenceAbout('It also allows', effectsInWords(findUnstatedEffects(edit))),
     ...dangersIn(sideChanges)
@@ -79,11 +79,11 @@ function effectsInWords({ permissions, connections }: Diff): string[] {
 const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>
   `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${formatSubjectName(subject)}`
 
-/** The names of the deployments that are built from an edited file, such as the overlays of a base. */
-function* changedDeployments({ snapshot, texts }: VerifiedEdit): Task<string[]> {
-  const { built, charts } = yield* snapshot.deployments()
+/** The names of the targets that are built from an edited file, such as the overlays of a base. */
+function* changedTargets({ snapshot, texts }: VerifiedEdit): Task<string[]> {
+  const { built, charts } = yield* snapshot.targets()
   const paths = [...texts.keys()].map(uri => resolvePath(uri))
-  const applied = built.filter(deployment => isSwitchedOn(deployment) && deployment.resources.length > 0)
+  const applied = built.filter(target => isSwitchedOn(target) && target.resources.length > 0)
   const changed = [...applied, ...charts].filter(({ files }) => paths.some(path => files.has(path)))
   return changed.map(({ path }) => snapshot.nameOf(path)).sort()
 }

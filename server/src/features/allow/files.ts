@@ -9,11 +9,11 @@ import { createReader } from '../../objects/struct-reader.ts'
 import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
 import { appliedObjects } from '../../workspace/choice/contents.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
-import { isEntryPoint } from '../../workspace/deployment.ts'
 import { type Kustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Target } from '../../workspace/target.ts'
+import { isEntryPoint } from '../../workspace/target.ts'
 import { findGeneratedRole } from '../markers/generated-roles.ts'
 import { editMarkers } from '../markers/marker-edits.ts'
 import { writeChanges } from './changes.ts'
@@ -60,8 +60,8 @@ function placeChanges(
   const generated = edits.some(({ uri }) => uri === object.uri) ? findGeneratedRole(object, snapshot) : undefined
   if (generated && ofObject.some(({ replacesEntries }) => replacesEntries)) return []
   if (generated) edits.push(...editMarkers(addedRules, generated))
-  // Without a named deployment all overlays were read, so the diff shows what a change of their base opens.
-  const overlays = hasNamedDeployments(snapshot) ? kustomizationsAbove(object, snapshot, candidate.deployments) : []
+  // Without a named target all overlays were read, so the diff shows what a change of their base opens.
+  const overlays = hasNamedTargets(snapshot) ? kustomizationsAbove(object, snapshot, candidate.targets) : []
   return edits.length > 0 ? [{ edits, isInBase: edits.some(createBaseTest(object, overlays, snapshot)) }] : []
 }
 
@@ -73,7 +73,7 @@ function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedClu
   return neighborsFor(edit, cluster, snapshot).flatMap(near => {
     const [neighbor] = near
     if (!neighbor) return []
-    const overlays = kustomizationsAbove(neighbor, snapshot, cluster.candidate.deployments)
+    const overlays = kustomizationsAbove(neighbor, snapshot, cluster.candidate.targets)
     const isInBase = createBaseTest(neighbor, overlays, snapshot)
     const placements = findPlacesForObjects({ ...edit, near }, overlays, snapshot).filter(({ length }) => length > 0)
     const needsBase = placements.some(edits => edits.some(isInBase)) && cluster.areAllAlternativesDenied()
@@ -87,12 +87,12 @@ function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedClu
   })
 }
 
-const hasNamedDeployments = ({ settings }: Snapshot): boolean => settings.deployments !== undefined
+const hasNamedTargets = ({ settings }: Snapshot): boolean => settings.targets !== undefined
 
 /** Returns whether an edit is outside of the outermost overlay, or outside of the values that the user has named. */
 function createBaseTest(object: KubernetesObject, overlays: readonly Kustomization[], snapshot: Snapshot) {
   const top = overlays.at(-1)
-  const isNamed = hasNamedDeployments(snapshot)
+  const isNamed = hasNamedTargets(snapshot)
   if (!top) {
     const layers = installedChartOf(object)?.release.values ?? []
     const valuesFiles = isNamed ? layers.flatMap(layer => ('file' in layer ? layer.file.path : [])) : []
@@ -105,7 +105,7 @@ function createBaseTest(object: KubernetesObject, overlays: readonly Kustomizati
 }
 
 /** Overlays build different objects from the same text. */
-const hasObject = ({ resources }: Deployment, object: KubernetesObject): boolean =>
+const hasObject = ({ resources }: Target, object: KubernetesObject): boolean =>
   resources.some(({ object: applied }) => {
     if (applied.uri !== object.uri || applied.index !== object.index) return false
     const [a, b] = [readObjectName(applied), readObjectName(object)]
@@ -120,11 +120,11 @@ function neighborsFor({ near, account }: NewObjects, cluster: AskedCluster, snap
   const isWritable = ({ uri }: KubernetesObject) => snapshot.files.has(uri)
   const { candidate, selected } = cluster
   const installers = near.flatMap(object => installedChartOf(object)?.inlineValues?.object ?? [])
-  const installer = installers[0] ?? (account && installerOfAccount(account, candidate.deployments))
+  const installer = installers[0] ?? (account && installerOfAccount(account, candidate.targets))
   // A person has no application, so the overlay or folder that the user has selected is their place.
-  const isOutsideOfSelection = !near.some(object => selected.some(deployment => hasObject(deployment, object)))
+  const isOutsideOfSelection = !near.some(object => selected.some(target => hasObject(target, object)))
   const inSelection = selected
-    .filter(deployment => !isEntryPoint(deployment))
+    .filter(target => !isEntryPoint(target))
     .flatMap(appliedObjects)
     .filter(isWritable)
     .slice(0, 1)
@@ -141,9 +141,9 @@ function neighborsFor({ near, account }: NewObjects, cluster: AskedCluster, snap
  */
 function installerOfAccount(
   { namespace, name }: { namespace: string; name: string },
-  deployments: readonly Deployment[],
+  targets: readonly Target[],
 ): KubernetesObject | undefined {
-  const gaps = deployments.flatMap(deployment => deployment.gaps).filter(gap => destinationOf(gap) === namespace)
+  const gaps = targets.flatMap(target => target.gaps).filter(gap => destinationOf(gap) === namespace)
   const installers = [...new Set(gaps.flatMap(({ object }) => object ?? []))]
   const namesakes = installers.filter(
     object => name.includes(readObjectName(object).name) && readObjectName(object).name !== '',
@@ -156,13 +156,13 @@ function installerOfAccount(
 function kustomizationsAbove(
   object: KubernetesObject,
   snapshot: Snapshot,
-  deployments: readonly Deployment[],
+  targets: readonly Target[],
 ): Kustomization[] {
   const project = snapshot.project()
   const { uri } = object
-  const deploymentsWithObject = deployments.filter(deployment => hasObject(deployment, object))
+  const targetsWithObject = targets.filter(target => hasObject(target, object))
   const paths = new Set(
-    (deploymentsWithObject.length > 0 ? deploymentsWithObject : deployments).flatMap(({ files }) =>
+    (targetsWithObject.length > 0 ? targetsWithObject : targets).flatMap(({ files }) =>
       files.has(resolvePath(uri)) ? [...files] : [],
     ),
   )

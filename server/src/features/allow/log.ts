@@ -112,7 +112,7 @@ function* provePlan(plan: FixPlan, policy: EditedPolicy, request: ApiRequest, go
   const text = applyFixes(new Map([[uri, policy.text]]), [fix]).texts.get(uri) ?? policy.text
   const object = findPolicyInText({ uri, text }, index, snapshot)?.object
   if (!object || planLevelEdits(object, request, level, version)) return []
-  const pair = { analyzer: original.analyzer, deployment: '', before: original.object, after: object }
+  const pair = { analyzer: original.analyzer, target: '', before: original.object, after: object }
   const alsoOpens = joinDiffs([yield* diffStandalone(pair, { kubernetesVersion: `1.${version}` }, requests)])
   return [{ text, object, titles: [...policy.titles, plan.title], alsoOpens }]
 }

@@ -2,7 +2,7 @@
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { AllowOptions } from '../../api/allow.ts'
-import { formatDeploymentLines } from '../../api/answer-notes.ts'
+import { formatTargetLines } from '../../api/answer-notes.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { canBeDownloaded, destinationOf } from '../../cluster/gap.ts'
@@ -66,7 +66,7 @@ function* adviseDownload({ remedies }: VerifiedEdit, { start, questions, options
   const clusters = yield* mapTask(accounts.length > 0 ? questions : [], question =>
     findAskedCluster(start, question, options),
   )
-  const gaps = clusters.flatMap(({ candidate }) => candidate.deployments.flatMap(deployment => deployment.gaps))
+  const gaps = clusters.flatMap(({ candidate }) => candidate.targets.flatMap(target => target.gaps))
   const isMissing = gaps.some(
     gap => canBeDownloaded(gap) && accounts.some(({ namespace }) => namespace === destinationOf(gap)),
   )
@@ -91,5 +91,5 @@ export function* listAssumptions(
     .flatMap(answer =>
       answer.kind === 'network-policy' && answer.outcome.allowed === true ? formatVerdict(answer).remarks : [],
     )
-  return [...new Set([...remarks, ...described.flatMap(about => formatDeploymentLines({ ...about, deployments: [] }))])]
+  return [...new Set([...remarks, ...described.flatMap(about => formatTargetLines({ ...about, targets: [] }))])]
 }

@@ -1,4 +1,4 @@
-/** The cluster in which requests are allowed. If deployments are alternatives, an edit is for one of them. */
+/** The cluster in which requests are allowed. If targets are alternatives, an edit is for one of them. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { analyzerById } from '../../analyzers/index.ts'
@@ -16,18 +16,18 @@ import { prepareQuery, selectClusters } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { findSwitchedOffParts, type Switch } from '../../workspace/answers/switches.ts'
 import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
-import { type ChosenCluster, joinDeployments } from '../../workspace/choice/chosen-cluster.ts'
+import { type ChosenCluster, joinTargets } from '../../workspace/choice/chosen-cluster.ts'
 import { joinGroup } from '../../workspace/choice/clusters.ts'
 import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import { bindsAccount, hasSubject, mayHaveSubject } from '../../workspace/choice/query.ts'
 import { listSubjects } from '../../workspace/choice/subjects.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
 import { toResource } from '../../workspace/kustomize/resource.ts'
 import { resolveServerSettings } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
+import type { Target } from '../../workspace/target.ts'
 import { findAnsweringAnalyzers } from '../query/answers.ts'
 
 /** Requests about the same subjects in the same namespaces. They are asked in the same cluster. */
@@ -37,9 +37,9 @@ export interface Question {
   copy?: Copy | undefined
 }
 
-/** One of the clusters that deny a question. Each edit makes new deployments, so it is known by their paths. */
+/** One of the clusters that deny a question. Each edit makes new targets, so it is known by their paths. */
 export interface Copy {
-  /** That of the deployment with the object at fault. */
+  /** That of the target with the object at fault. */
   name: string
   paths: ReadonlySet<string>
   /** A binding in it names the account. */
@@ -67,8 +67,8 @@ export interface AskedCluster {
   candidate: ChosenCluster
   /** The one that objects without a namespace are applied to. */
   namespace: string
-  /** The deployments that the user has named. */
-  selected: readonly Deployment[]
+  /** The targets that the user has named. */
+  selected: readonly Target[]
   /** False if the files have nothing about the requests, or lack their account. New objects are then only printed. */
   hasPlace: boolean
   /** Other clusters have the same account or ends. */
@@ -140,9 +140,8 @@ function* prepareQuestion(snapshot: Snapshot, question: Question, options: Expla
 }
 
 /** Every namespace has the account "default". */
-const isAccountOf = ({ deployments }: ChosenCluster, account: Subject): boolean =>
-  account.name === 'default' ||
-  deployments.some(deployment => hasSubject(deployment, account) || mayHaveSubject(deployment, account))
+const isAccountOf = ({ targets }: ChosenCluster, account: Subject): boolean =>
+  account.name === 'default' || targets.some(target => hasSubject(target, account) || mayHaveSubject(target, account))
 
 /** The cluster of the question's copy. `printed` are further documents that count as applied. */
 export function* findAskedCluster(
@@ -153,16 +152,16 @@ export function* findAskedCluster(
   const { copy } = question
   const { choice, toAsked } = yield* prepareQuestion(snapshot, question, options)
   const clusters = copy?.isFallback ? [...(yield* choice.fallbacks()), ...choice.clusters] : choice.clusters
-  const overlap = ({ deployments }: ChosenCluster) => deployments.filter(({ path }) => copy?.paths.has(path)).length
+  const overlap = ({ targets }: ChosenCluster) => targets.filter(({ path }) => copy?.paths.has(path)).length
   const chosen = clusters.reduce((best, next) => (overlap(next) > overlap(best) ? next : best))
   const switches = copy?.switchTitle === undefined ? [] : yield* switchesIn(chosen, question, snapshot)
-  const { deployments, parts } = switches.find(({ title }) => title === copy?.switchTitle)?.cluster ?? chosen
-  const applied = printed.length > 0 ? [deploymentOfDocuments(printed)] : []
+  const { targets, parts } = switches.find(({ title }) => title === copy?.switchTitle)?.cluster ?? chosen
+  const applied = printed.length > 0 ? [targetOfDocuments(printed)] : []
   const { namespace, hasPlace } = toAsked(chosen)
-  return { ...toAsked(joinDeployments(snapshot, [...deployments, ...applied], parts), namespace), hasPlace }
+  return { ...toAsked(joinTargets(snapshot, [...targets, ...applied], parts), namespace), hasPlace }
 }
 
-function deploymentOfDocuments(documents: readonly string[]): Deployment {
+function targetOfDocuments(documents: readonly string[]): Target {
   const objects = fileOfText({ uri: '', text: documents.join('---\n') }).objects()
   return { source: 'output', path: '', files: new Set(), resources: objects.map(toResource), gaps: [], assumptions: [] }
 }
@@ -195,9 +194,9 @@ export function* findDenyingCopies(snapshot: Snapshot, question: Question, optio
 function toDenyingCopy({ candidate, findObstacle }: AskedCluster, { nameOf }: Snapshot, question: Question): Copy[] {
   const obstacle = findObstacle()
   if (!obstacle) return []
-  const paths = candidate.deployments.map(({ path }) => path)
+  const paths = candidate.targets.map(({ path }) => path)
   const home = findSourcePaths(listBlamedObjects(obstacle), candidate).find(path => paths.includes(path))
-  const isBound = (subject: Subject) => candidate.deployments.some(deployment => bindsAccount(deployment, subject))
+  const isBound = (subject: Subject) => candidate.targets.some(target => bindsAccount(target, subject))
   return [
     {
       name: nameOf(home ?? paths[0] ?? ''),
@@ -209,7 +208,7 @@ function toDenyingCopy({ candidate, findObstacle }: AskedCluster, { nameOf }: Sn
 }
 
 /**
- * Sorts the copies of a deployment, the most likely one first. Past releases, examples and tests usually lie deeper
+ * Sorts the copies of a target, the most likely one first. Past releases, examples and tests usually lie deeper
  * than what they are copies of. Of numbered copies, the highest comes first.
  */
 function rankCopies(copies: readonly Copy[]): Copy[] {
@@ -234,8 +233,8 @@ function rankCopies(copies: readonly Copy[]): Copy[] {
   )
 }
 
-/** The names of the deployments that deny a question although they are not its copy: alternatives, and what has lost to them. */
-export function* findOtherDenyingDeployments(
+/** The names of the targets that deny a question although they are not its copy: alternatives, and what has lost to them. */
+export function* findOtherDenyingTargets(
   snapshot: Snapshot,
   question: Question,
   options: ExplainOptions,

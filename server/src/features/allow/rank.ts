@@ -32,7 +32,7 @@ export const compareEdits = (a: VerifiedEdit, b: VerifiedEdit): number =>
 export function countOpenings({ permissions, connections }: Diff): number {
   const effects = distinctBy(
     [...permissions, ...connections.filter(({ after }) => after.length > 0)],
-    ({ deployment, location, relatedLocations, ...effect }) => JSON.stringify(effect),
+    ({ target, location, relatedLocations, ...effect }) => JSON.stringify(effect),
   )
   return effects.reduce((sum, { danger }) => sum + (danger ? 2 : 1), 0)
 }

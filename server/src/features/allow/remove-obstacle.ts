@@ -1,4 +1,4 @@
-/** Verifies the proposed edits for one obstacle. Each verification compares whole deployments, so hopeless ones are skipped. */
+/** Verifies the proposed edits for one obstacle. Each verification compares whole targets, so hopeless ones are skipped. */
 
 import type { Task } from '../../base/task.ts'
 import {

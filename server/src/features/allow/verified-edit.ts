@@ -82,13 +82,13 @@ function grantsToOthers({ permissions }: Diff, { senders }: ProposedEdit): boole
 
 /** The objects that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
 const countFaults = ({ listRejected, candidate }: AskedCluster): number =>
-  listRejected().length + candidate.deployments.flatMap(({ gaps }) => gaps).filter(isBuildError).length
+  listRejected().length + candidate.targets.flatMap(({ gaps }) => gaps).filter(isBuildError).length
 
 /** A wrong port can come from a value that the Service and the container print too. Correcting that would move them. */
 function changesOtherKinds({ cluster: before, question }: Denial, after: AskedCluster): boolean {
   const policyKinds = listPolicyKinds(findQuestionAnalyzer(question).id)
   const listTexts = ({ candidate }: AskedCluster) =>
-    candidate.deployments
+    candidate.targets
       .flatMap(appliedObjects)
       .flatMap(({ kind = '', rendered, document }) => (rendered && !policyKinds.includes(kind) ? document.text : []))
   const textsBefore = new Set(listTexts(before))
@@ -114,7 +114,7 @@ export const findUnstatedEffects = ({ alsoOpens, remedies }: VerifiedEdit): Diff
   ),
 })
 
-/** What changes apart from the requests: in the clusters that they are about, and in all other deployments. */
+/** What changes apart from the requests: in the clusters that they are about, and in all other targets. */
 function* findSideEffects(
   before: ProposedEdit,
   after: ProposedEdit,
@@ -123,7 +123,7 @@ function* findSideEffects(
 ): Task<EditDiff> {
   const asked = yield* askedPairs(before, after, questions, options)
   const except = questions.flatMap(({ requests }) => requests)
-  const settings = { ...options, deployment: undefined, openFile: undefined }
+  const settings = { ...options, target: undefined, openFile: undefined }
   const diff = yield* diffEdit({ before: before.snapshot, after: after.snapshot }, asked, except, settings)
   const withOwnGaps = (changes: Diff): Diff => ({
     ...changes,
@@ -147,9 +147,9 @@ function* askedPairs(
   const pairs = yield* mapTask(questions, function* (question): Task<ClusterPair> {
     const old = yield* findAskedCluster(before, question, options)
     const { candidate, namespace } = yield* findAskedCluster(after, question, options)
-    return { before: old.candidate.deployments, after: candidate.deployments, parts: candidate.parts, namespace }
+    return { before: old.candidate.targets, after: candidate.targets, parts: candidate.parts, namespace }
   })
-  return distinctBy(pairs, ({ namespace, parts, after: deployments }) =>
-    JSON.stringify([namespace, parts, deployments.map(({ path, assumptions }) => [path, assumptions])]),
+  return distinctBy(pairs, ({ namespace, parts, after: targets }) =>
+    JSON.stringify([namespace, parts, targets.map(({ path, assumptions }) => [path, assumptions])]),
   )
 }

@@ -1,4 +1,4 @@
-/** Runs the rules on what each deployment builds from a document, and leads their findings back to its text. */
+/** Runs the rules on what each target builds from a document, and leads their findings back to its text. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
@@ -71,7 +71,7 @@ export function* checkBuiltObjects(
 }
 
 /**
- * Checks one built object. Only the object's own deployment can contradict it, and only what all that can share its
+ * Checks one built object. Only the object's own target can contradict it, and only what all that can share its
  * cluster lack is missing.
  */
 function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<AnalyzerFinding[]> {
@@ -94,14 +94,14 @@ function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
           return lookUp(withAdmitted(cluster(), build.object, analyzer, settings))
         }),
     })
-  if (lookUp) yield* validatePolicies(build.deploymentCluster(), analyzer, resolveServerSettings(settings))
-  const inOwnCluster = findIn(build.deploymentCluster)
+  if (lookUp) yield* validatePolicies(build.targetCluster(), analyzer, resolveServerSettings(settings))
+  const inOwnCluster = findIn(build.targetCluster)
   if (!inOwnCluster.some(({ finding }) => applyConfiguredSeverity(finding, settings).length > 0))
     return [...inOwnCluster, ...ofWorkload]
   const places = new Set(inOwnCluster.map(identifyFindingPlace))
   const wider = hasLookedUp ? yield* build.withCharts() : undefined
   const confirmed =
-    wider && wider !== build.deploymentCluster()
+    wider && wider !== build.targetCluster()
       ? findIn(() => wider).filter(report => places.has(identifyFindingPlace(report)))
       : inOwnCluster
   return [...withWrittenNames(confirmed, build, settings), ...ofWorkload]

@@ -13,14 +13,14 @@ import { createRangeFinder } from '../../objects/ranges.ts'
 import { createTextObject } from '../../objects/text-object.ts'
 import { applyConfiguredSeverity, isOff } from '../../rules/severity.ts'
 import { createBaseline } from '../../workspace/baseline.ts'
-import { findUnknownDefinitions } from '../../workspace/deployments.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { snapshotForDeployment } from '../../workspace/snapshot.ts'
+import { snapshotForTarget } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { withStrictMode } from '../../workspace/strict-mode.ts'
 import { mayBeManifest, type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
+import { findUnknownDefinitions } from '../../workspace/targets.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFirstDocument } from '../../yaml/open-file.ts'
 import { createRiskFinder } from '../fix/fix-safety.ts'
@@ -55,7 +55,7 @@ export function checkSnapshot(
   given: CheckOptions = {},
   { isChecked, isNamed } = ALL_FILES,
 ): Problem[] {
-  const snapshot = snapshotForDeployment(wholeSnapshot, given)
+  const snapshot = snapshotForTarget(wholeSnapshot, given)
   const options = keepValidOptions(given)
   const files = [...snapshot.files.values()].filter(isChecked)
   const settings = { ...options, snapshot, findOld: createBaseline(options.baseline) }
@@ -69,11 +69,9 @@ export function checkSnapshot(
     ...files
       .slice(0, 1)
       .flatMap(({ uri }) =>
-        findOptionProblems(
-          uri,
-          given,
-          findUnknownDefinitions(snapshot.project(), snapshot.settings.deployments),
-        ).flatMap(problem => applyConfiguredSeverity(problem, options)),
+        findOptionProblems(uri, given, findUnknownDefinitions(snapshot.project(), snapshot.settings.targets)).flatMap(
+          problem => applyConfiguredSeverity(problem, options),
+        ),
       ),
     ...files.flatMap(checkFile),
     ...problemsInGoFiles(files, snapshot, options),

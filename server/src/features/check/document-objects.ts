@@ -1,5 +1,5 @@
 /**
- * Checks the objects of one document. They are checked as each deployment builds them. What no deployment builds is checked as
+ * Checks the objects of one document. They are checked as each target builds them. What no target builds is checked as
  * it is written: audit policies, patches, and objects in strings.
  */
 

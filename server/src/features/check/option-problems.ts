@@ -35,7 +35,7 @@ export function findOptionProblems(uri: string, options: CheckOptions, unknownFo
       .flat()
       .flatMap(name => (isPreset(name) ? [] : toProblem(uri, describeUnknownPreset(name).message))),
     ...unknownFolders.map(folder =>
-      toProblem(uri, `The deployment "${folder}" has no kustomization or chart in these files.`),
+      toProblem(uri, `The target "${folder}" has no kustomization or chart in these files.`),
     ),
     ...Object.entries(options.rules ?? {}).flatMap(([id, setting]) => ruleProblem(uri, id, setting)),
     ...(as === undefined || isKind(as)

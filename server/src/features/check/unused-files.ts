@@ -17,7 +17,7 @@ export function findLoweredSeverity({ severity, kind, uri }: Problem, snapshot: 
   if (snapshot.memo(createOlderCopyTest)(uri))
     return { severity: 'information', note: 'This file has a newer version.' }
   const isInDisabledFile = severity === 'error' && isAppliedToCluster(kind) && snapshot.memo(createSwitchedOffTest)(uri)
-  return isInDisabledFile ? { severity: 'warning', note: 'No deployment applies this file.' } : undefined
+  return isInDisabledFile ? { severity: 'warning', note: 'No target applies this file.' } : undefined
 }
 
 /** Audit policies and the flags of kube-apiserver are not applied to a cluster, so they count wherever they are. */

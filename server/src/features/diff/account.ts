@@ -1,6 +1,6 @@
 /**
  * "No change" is a proof, so each changed file has to be one of three things. It is part of a cluster that was compared. Or it
- * has no object that an answer reads, and no deployment reads it. Or it is listed here as not compared.
+ * has no object that an answer reads, and no target reads it. Or it is listed here as not compared.
  *
  * Within a cluster, changed-gaps.ts lists what could not be built, and hidden-changes.ts what could not be switched on.
  */
@@ -14,11 +14,11 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import { formatKindAndName, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { getClusterPart } from '../../workspace/cluster.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
 import { deployerKindOf } from '../../workspace/gitops/kinds.ts'
 import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
+import type { Target } from '../../workspace/target.ts'
 import { hasSameContent } from '../../yaml/same-content.ts'
 import { findChangedFiles } from './changed-files.ts'
 
@@ -29,20 +29,20 @@ export interface UnreadChange {
 }
 
 export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
-  deployment: '',
+  target: '',
   reason: `${uri}, which ${reason}`,
 })
 
 /**
  * Finds the changed files that no comparison has covered, so that "No change" is never said about them. `compared` are
- * the deployments of all clusters that were compared. With a `deployment`, the user has asked for no others.
+ * the targets of all clusters that were compared. With a `target`, the user has asked for no others.
  */
 export function findUnaccountedFiles(
   snapshots: Versions<Snapshot>,
-  compared: Versions<readonly Deployment[]>,
-  { deployment, unreadChanges = [] }: { deployment?: unknown; unreadChanges?: readonly UnreadChange[] },
+  compared: Versions<readonly Target[]>,
+  { target, unreadChanges = [] }: { target?: unknown; unreadChanges?: readonly UnreadChange[] },
 ): NotCompared[] {
-  const isSelection = deployment !== undefined
+  const isSelection = target !== undefined
   const { nameOf } = snapshots.after
   const invalid = findChangedFiles(snapshots, 'after').filter(file => isInvalidManifest(file, snapshots))
   const unapplied = VERSIONS.flatMap(version =>
@@ -55,7 +55,7 @@ export function findUnaccountedFiles(
   )
   return [
     ...invalid.map(({ path }) => ({
-      deployment: nameOf(path),
+      target: nameOf(path),
       reason: `${nameOf(path)}, which is invalid YAML`,
       isError: true as const,
     })),
@@ -65,7 +65,7 @@ export function findUnaccountedFiles(
       return reason === undefined ? [] : describeUnread({ uri: nameOf(file.path), reason })
     }),
     ...unapplied.map(({ path }) =>
-      describeUnread({ uri: nameOf(path), reason: 'is part of no deployment that is compared' }),
+      describeUnread({ uri: nameOf(path), reason: 'is part of no target that is compared' }),
     ),
   ]
 }

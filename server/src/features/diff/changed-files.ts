@@ -8,7 +8,7 @@ export function findChangedFiles(snapshots: Versions<Snapshot>, version: Version
   return [...snapshots[version].files.values()].filter(file => !isSameFile(file, counterparts.get(file.uri)))
 }
 
-/** Both versions without these unchanged files. Deployments keep their names. */
+/** Both versions without these unchanged files. Targets keep their names. */
 export function withoutFiles(snapshots: Versions<Snapshot>, leftOut: readonly SourceFile[]): Versions<Snapshot> {
   if (leftOut.length === 0) return snapshots
   const uris = new Set(leftOut.map(({ uri }) => uri))

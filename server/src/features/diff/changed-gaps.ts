@@ -13,18 +13,18 @@ import {
   type Version,
   type Versions,
 } from '../../objects/changes.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
-import { isEntryPoint, isSwitchedOn } from '../../workspace/deployment.ts'
 import { findChangedInputKeys, VERSION } from '../../workspace/gap-inputs.ts'
 import { isKustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { listAllGaps } from '../query/deployments.ts'
+import type { Target } from '../../workspace/target.ts'
+import { isEntryPoint, isSwitchedOn } from '../../workspace/target.ts'
+import { listAllGaps } from '../query/targets.ts'
 import { isReadByAnswers } from './account.ts'
 import { isFileUnchanged } from './cluster-pairs.ts'
 
 export interface ChangedGap {
-  deployment: string
+  target: string
   reason: string
   cause: Cause | undefined
   /** The version that lacks objects because of it, while the other one may have them. */
@@ -45,13 +45,13 @@ interface SameGaps {
   inputs: GapInput[] | undefined
   /** The texts of the templates that cannot be rendered. */
   templates: (string | undefined)[]
-  deployment: Deployment
+  target: Target
 }
 
 /** The gaps that only one version has, or whose source has changed. */
 export function findChangedGaps(
   snapshots: Versions<Snapshot>,
-  pair: Versions<readonly Deployment[]>,
+  pair: Versions<readonly Target[]>,
   changes: ObjectChanges,
 ): ChangedGap[] {
   const comparison = { snapshots, changes }
@@ -75,13 +75,13 @@ interface Comparison {
  */
 function describeGap(
   version: Version,
-  { first: gap, deployment }: SameGaps,
+  { first: gap, target }: SameGaps,
   details: string,
   { snapshots, changes }: Comparison,
 ): ChangedGap {
-  const lacksRemoteDependency = deployment.gaps.some(gap => gap.cause.type === 'dependency' && canBeDownloaded(gap))
+  const lacksRemoteDependency = target.gaps.some(gap => gap.cause.type === 'dependency' && canBeDownloaded(gap))
   return {
-    deployment: snapshots.after.nameOf(deployment.path),
+    target: snapshots.after.nameOf(target.path),
     reason: gap.reason + details,
     ...(gap.cause.type === 'dependency' && { dependency: gap.cause.name }),
     cause: gap.object && changes.causes([{ version, object: gap.object, path: [...gap.object.path, 'spec'] }])[0],
@@ -94,7 +94,7 @@ function describeOneSidedGap(version: Version, same: SameGaps, comparison: Compa
   const { cause, object } = same.first
   const [template, remote] = [failedTemplateOf(same.first), remoteSourceOf(same.first)]
   // A template can fail only because a dependency is missing, which is not the fault of the change.
-  const lacksDependency = template !== undefined && same.deployment.gaps.some(gap => gap.cause.type === 'dependency')
+  const lacksDependency = template !== undefined && same.target.gaps.some(gap => gap.cause.type === 'dependency')
   const isFailure = isBuildError(same.first) || cause.type === 'missing'
   const hidesObjects = isFailure || cause.type === 'dependency' || remote !== undefined
   const details = remote?.type === 'chart' ? `: version ${formatVersions(same.inputs ?? [])}` : ''
@@ -137,18 +137,15 @@ function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison):
  * Groups the gaps of one version by their ids. Their inputs then show whether they
  * changed.
  */
-function groupGapsById(deployments: readonly Deployment[], snapshot: Snapshot): Map<string, SameGaps> {
-  const gaps = deployments.flatMap(deployment =>
-    [
-      ...new Set([
-        ...deployment.gaps,
-        ...listAllGaps(deployment, snapshot, object => isReadByAnswers(object, snapshot)),
-      ]),
-    ].map(gap => ({ gap, deployment })),
+function groupGapsById(targets: readonly Target[], snapshot: Snapshot): Map<string, SameGaps> {
+  const gaps = targets.flatMap(target =>
+    [...new Set([...target.gaps, ...listAllGaps(target, snapshot, object => isReadByAnswers(object, snapshot))])].map(
+      gap => ({ gap, target }),
+    ),
   )
   const byId = new Map<string, SameGaps>()
-  for (const { gap, deployment } of gaps) {
-    const same = byId.get(gap.id) ?? { first: gap, inputs: gap.inputs && [], templates: [], deployment }
+  for (const { gap, target } of gaps) {
+    const same = byId.get(gap.id) ?? { first: gap, inputs: gap.inputs && [], templates: [], target }
     same.inputs?.push(...(gap.inputs ?? []))
     same.templates.push(failedTemplateOf(gap))
     byId.set(gap.id, same)
@@ -190,7 +187,7 @@ function formatVersions(inputs: readonly GapInput[]): string {
 /** A note on changed policies that no entry point of Flux or Argo CD reaches, if the repository has any. */
 export function* describeUndeployedChanges(snapshots: Versions<Snapshot>): Task<string[]> {
   const { after } = snapshots
-  const deployed = (yield* after.deployments()).built.filter(isSwitchedOn).filter(isEntryPoint)
+  const deployed = (yield* after.targets()).built.filter(isSwitchedOn).filter(isEntryPoint)
   if (deployed.length === 0) return []
   const paths = [...after.files.values()]
     .filter(({ path }) => !deployed.some(({ files }) => files.has(path)) && !isFileUnchanged(path, snapshots))
@@ -229,8 +226,8 @@ export function withBuildFailures<Entry extends DiffEntry>(
 ): Entry {
   const place = readObjectName(cause.object).namespace
   const hiding = gaps.filter(
-    ({ deployment, hidesIn, namespace = place }) =>
-      deployment === entry.deployment && hidesIn === otherVersion(cause.version) && ['', namespace].includes(place),
+    ({ target, hidesIn, namespace = place }) =>
+      target === entry.target && hidesIn === otherVersion(cause.version) && ['', namespace].includes(place),
   )
   if (hiding.length === 0 || changes.counterpart(cause.version, cause.object)) return entry
   return { ...entry, dependsOn: [...new Set([...hiding.map(({ reason }) => reason), ...(entry.dependsOn ?? [])])] }

@@ -10,11 +10,11 @@ import { formatKindAndName, type ObjectChanges, type Versions } from '../../obje
 import type { KubernetesObject } from '../../objects/object.ts'
 import { listRemoteDependencies, type RemoteDependency } from '../../workspace/charts/dependencies.ts'
 import { isChartFile } from '../../workspace/charts/find-charts.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
 import { listSourceAddresses, type SourceAddress } from '../../workspace/gitops/addresses.ts'
 import { listHelmChartItems } from '../../workspace/kustomize/helm-charts.ts'
 import { isKustomization, type Kustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Target } from '../../workspace/target.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { findChangedFiles } from './changed-files.ts'
 
@@ -27,14 +27,14 @@ export interface ChangedObjectReason {
 export function findChangedAddresses(
   objects: Versions<readonly KubernetesObject[]>,
   changes: ObjectChanges,
-  deployments: readonly Deployment[],
+  targets: readonly Target[],
   snapshot: Snapshot,
 ): ChangedObjectReason[] {
   const addressesOf = (object: KubernetesObject) => object.memo(listSourceAddresses)
   const changed = objects.after.filter(object => addressesOf(object).length > 0 && changes.isChanged('after', object))
   if (changed.length === 0) return []
   const usedBefore = objects.before.flatMap(addressesOf)
-  const inGaps = listGapSourceValues(deployments)
+  const inGaps = listGapSourceValues(targets)
   return changed.flatMap(object => {
     const counterpart = changes.counterpart('after', object)
     const known = counterpart ? addressesOf(counterpart) : usedBefore
@@ -55,8 +55,8 @@ function isUnseen({ address, revision, remote }: SourceAddress, known: readonly 
 const withoutGitSuffix = (address: string): string => address.replace(/(\.git)?\/?$/, '')
 
 /** For each gap with inputs, all strings that describe its source. */
-const listGapSourceValues = (deployments: readonly Deployment[]): Set<string>[] =>
-  deployments
+const listGapSourceValues = (targets: readonly Target[]): Set<string>[] =>
+  targets
     .flatMap(({ gaps }) => gaps)
     .flatMap(gap => {
       const values = gap.inputs?.map(input => ('node' in input ? nodeToValue(input.node) : Object.values(input)))
@@ -92,7 +92,7 @@ export function findChangedRemotes(snapshots: Versions<Snapshot>, listed: readon
             `the dependency ${name} ${version} of ${nameOf(path)} from ${hideCredentials(url)}`,
         ),
     ]
-    return reasons.map(reason => ({ deployment: nameOf(folder), reason }))
+    return reasons.map(reason => ({ target: nameOf(folder), reason }))
   })
 }
 

@@ -1,4 +1,4 @@
-/** Decides which deployments of two snapshots are compared with each other. */
+/** Decides which targets of two snapshots are compared with each other. */
 
 import type { Compared } from '../../analyzers/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
@@ -6,41 +6,39 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { formatKindAndName, mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import { type InstallableChart, isChart, toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
+import { type InstallableChart, isChart, toReleaseChoice } from '../../workspace/charts/chart-target.ts'
 import { chooseClusters } from '../../workspace/choice/clusters.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
-import { isSwitchedOn } from '../../workspace/deployment.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
+import type { Target } from '../../workspace/target.ts'
+import { isSwitchedOn } from '../../workspace/target.ts'
 
-/** The deployments of one cluster in both versions. */
-export interface ClusterPair extends Versions<readonly Deployment[]>, Partial<Pick<Compared, 'except'>> {
+/** The targets of one cluster in both versions. */
+export interface ClusterPair extends Versions<readonly Target[]>, Partial<Pick<Compared, 'except'>> {
   /** The optional parts that are switched on. */
   parts?: readonly string[]
   /** The one that objects without a namespace are applied to. */
   namespace?: string
 }
 
-type Sets = readonly (readonly Deployment[])[]
+type Sets = readonly (readonly Target[])[]
 
 /**
- * Matches the clusters of both versions. Each pair is one cluster before and after the change. Every deployment that is
+ * Matches the clusters of both versions. Each pair is one cluster before and after the change. Every target that is
  * asked is in at least one pair.
  */
 export function* pairClusters(
   snapshots: Versions<Snapshot>,
   options: ExplainOptions,
-): Task<Versions<readonly Deployment[]>[]> {
+): Task<Versions<readonly Target[]>[]> {
   const sets = {
     before: yield* setsIn('before', snapshots, options),
     after: yield* setsIn('after', snapshots, options),
   }
-  const byPath = mapVersions(
-    version => new Map(sets[version].flat().map(deployment => [keyOf(deployment), deployment])),
-  )
-  const counterparts = (version: Version, set: readonly Deployment[]) =>
-    set.flatMap(deployment => byPath[otherVersion(version)].get(keyOf(deployment)) ?? [])
-  const isRemoved = (deployment: Deployment) => !byPath.after.has(keyOf(deployment))
+  const byPath = mapVersions(version => new Map(sets[version].flat().map(target => [keyOf(target), target])))
+  const counterparts = (version: Version, set: readonly Target[]) =>
+    set.flatMap(target => byPath[otherVersion(version)].get(keyOf(target)) ?? [])
+  const isRemoved = (target: Target) => !byPath.after.has(keyOf(target))
   const withRemoved = sets.before.filter(set => set.some(isRemoved))
   // Objects can move between folders, and a folder can be renamed.
   const pairs = sets.after.map(after => {
@@ -48,7 +46,7 @@ export function* pairClusters(
     return { before: [...counterparts('after', after), ...like.filter(isRemoved)], after }
   })
   const paired = new Set(pairs.flatMap(({ before }) => before))
-  const left = withRemoved.filter(set => set.some(deployment => !paired.has(deployment)))
+  const left = withRemoved.filter(set => set.some(target => !paired.has(target)))
   const merged = findMergedClusters(sets.before, pairs)
   const further = [...new Set([...left, ...merged])]
   return [...pairs, ...further.map(before => ({ before, after: counterparts('before', before) }))]
@@ -56,32 +54,30 @@ export function* pairClusters(
 
 /**
  * A change can end the conflict between two alternatives, so that they share a cluster afterwards. In the old version of that
- * cluster, the objects of one hide those of the other. So the cluster in which a changed deployment used to be is compared too.
+ * cluster, the objects of one hide those of the other. So the cluster in which a changed target used to be is compared too.
  */
 function findMergedClusters(oldClusters: Sets, pairs: readonly ClusterPair[]): Sets {
   const changes = pairs.flatMap(({ before, after }) => {
     const unchanged = new Set(after)
-    return before.filter(deployment => !unchanged.has(deployment)).map(deployment => ({ deployment, before }))
+    return before.filter(target => !unchanged.has(target)).map(target => ({ target, before }))
   })
-  const changesByDeployment = groupBy(changes, ({ deployment }) => deployment)
+  const changesByTarget = groupBy(changes, ({ target }) => target)
   return oldClusters.filter(cluster => {
     const members = new Set(cluster)
-    const hasAlternative = ({ before }: { before: readonly Deployment[] }) =>
-      before.some(member => !members.has(member))
-    return cluster.some(deployment => changesByDeployment.get(deployment)?.every(hasAlternative))
+    const hasAlternative = ({ before }: { before: readonly Target[] }) => before.some(member => !members.has(member))
+    return cluster.some(target => changesByTarget.get(target)?.every(hasAlternative))
   })
 }
 
-const keyOf = ({ source, path }: Deployment): string => `${source === 'chart'} ${path}`
+const keyOf = ({ source, path }: Target): string => `${source === 'chart'} ${path}`
 
-const titlesIn = memoizeByObject(({ resources }: Deployment) =>
+const titlesIn = memoizeByObject(({ resources }: Target) =>
   resources.map(({ object }) => object.memo(formatKindAndName)),
 )
 
-/** The set that has the most deployments and objects in common with this one; none if no set has any. */
-function mostSimilar(set: readonly Deployment[], sets: Sets): readonly Deployment[] {
-  const namesIn = (deployments: readonly Deployment[]) =>
-    deployments.flatMap(deployment => [keyOf(deployment), ...titlesIn(deployment)])
+/** The set that has the most targets and objects in common with this one; none if no set has any. */
+function mostSimilar(set: readonly Target[], sets: Sets): readonly Target[] {
+  const namesIn = (targets: readonly Target[]) => targets.flatMap(target => [keyOf(target), ...titlesIn(target)])
   const names = new Set(namesIn(set))
   const scores = sets.map(otherSet => namesIn(otherSet).filter(name => names.has(name)).length)
   return sets[scores.indexOf(Math.max(1, ...scores))] ?? []
@@ -93,15 +89,15 @@ function mostSimilar(set: readonly Deployment[], sets: Sets): readonly Deploymen
  */
 function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: ExplainOptions): Task<Sets> {
   const snapshot = snapshots[version]
-  const { charts, grouped } = yield* snapshot.deployments()
-  if (options.deployment !== undefined || charts.some(({ isNamed }) => isNamed)) {
+  const { charts, grouped } = yield* snapshot.targets()
+  if (options.target !== undefined || charts.some(({ isNamed }) => isNamed)) {
     const { clusters, selected } = yield* chooseClusters(snapshot, { subjects: [] }, options)
-    const groups = clusters.map(({ deployments }) => deployments)
-    if (options.deployment === undefined) return groups
+    const groups = clusters.map(({ targets }) => targets)
+    if (options.target === undefined) return groups
     // A chart is a cluster of its own, as it is without a selection.
-    return selected.some(isChart) || selected.length === 0 ? selected.map(deployment => [deployment]) : groups
+    return selected.some(isChart) || selected.length === 0 ? selected.map(target => [target]) : groups
   }
-  const others = (yield* snapshots[otherVersion(version)].deployments()).charts
+  const others = (yield* snapshots[otherVersion(version)].targets()).charts
   const changed = charts.filter(chart => !others.some(otherChart => hasSameFiles(chart, otherChart, snapshots)))
   const releases = yield* mapTask(changed, chart => chart.deploy(toReleaseChoice(options)))
   return [...(yield* grouped()).groups.filter(group => group.some(isSwitchedOn)), ...releases.map(release => [release])]

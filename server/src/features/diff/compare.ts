@@ -18,9 +18,9 @@ import {
   type Versions,
 } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isChart } from '../../workspace/charts/chart-deployment.ts'
+import { isChart } from '../../workspace/charts/chart-target.ts'
 import { admittedPolicies, validatePolicies } from '../../workspace/choice/admitted.ts'
-import { type ChosenCluster, joinDeployments } from '../../workspace/choice/chosen-cluster.ts'
+import { type ChosenCluster, joinTargets } from '../../workspace/choice/chosen-cluster.ts'
 import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import { getClusterPart, placeInNamespace, policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
@@ -50,10 +50,10 @@ export function* diffCluster(
   pair: ClusterPair,
   settings: DiffSettings,
 ): Task<ClusterDiff> {
-  const candidates = mapVersions(version => joinDeployments(snapshots[version], pair[version], pair.parts ?? []))
-  const { deployment } = settings
+  const candidates = mapVersions(version => joinTargets(snapshots[version], pair[version], pair.parts ?? []))
+  const { target } = settings
   const givenNamespace =
-    pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
+    pair.namespace ?? settings.namespace ?? (typeof target === 'object' ? target.namespace : undefined)
   const namespace = givenNamespace ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
   const objects = mapVersions(version =>
     Array.from(candidates[version].sources.keys(), object => placeInNamespace(object, namespace)),
@@ -63,17 +63,17 @@ export function* diffCluster(
     compareWithAnalyzer(analyzer, candidates, { ...settings, namespace }, { changes, except: pair.except ?? [] }),
   )
   const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
-  const { toEntry, deploymentOf, locationOf, assumptions } = createPlacer(snapshots, candidates, settings)
+  const { toEntry, targetOf, locationOf, assumptions } = createPlacer(snapshots, candidates, settings)
   const gaps = findChangedGaps(snapshots, pair, changes)
   const ofAnalyzers = drafts
     .flatMap(draft => draft.notCompared ?? [])
-    .map(omission => ({ ...omission, deployment: deploymentOf(omission.cause.object) }))
+    .map(omission => ({ ...omission, target: targetOf(omission.cause.object) }))
   const unevaluated = [
     ...findChangedAddresses(objects, changes, pair.after, snapshots.after),
     ...findUnusedDeployerFields(objects.after, changes),
     ...findChangedCopies(pair, snapshots.after),
   ].map(({ object, reason }) => ({
-    deployment: deploymentOf(object),
+    target: targetOf(object),
     reason,
     cause: changes.causes([{ version: 'after', object, path: object.path }])[0],
   }))
@@ -108,10 +108,10 @@ export function* diffCluster(
 }
 
 const toNotCompared = (
-  { deployment, reason, cause, isError, needsDownload, dependency, passesDanger }: ChangedGap,
+  { target, reason, cause, isError, needsDownload, dependency, passesDanger }: ChangedGap,
   locate: (cause: Cause) => DiffLocation,
 ): NotCompared => ({
-  deployment,
+  target,
   reason,
   ...(cause && { location: locate(cause) }),
   ...(dependency !== undefined && { dependency }),
@@ -126,12 +126,12 @@ const toNotCompared = (
  */
 function affectedAnalyzers(clusters: Versions<ChosenCluster>, { reader }: Snapshot): readonly Analyzer[] {
   const gaps = mapVersions(version =>
-    clusters[version].deployments.flatMap(deployment => deployment.gaps.map(({ id }) => id)).join(),
+    clusters[version].targets.flatMap(target => target.gaps.map(({ id }) => id)).join(),
   )
   if (gaps.before !== gaps.after) return analyzers
   const objects = mapVersions(version => {
-    const { sources, deployments } = clusters[version]
-    return new Set([...sources.keys(), ...deployments.flatMap(({ embedded = [] }) => embedded)])
+    const { sources, targets } = clusters[version]
+    return new Set([...sources.keys(), ...targets.flatMap(({ embedded = [] }) => embedded)])
   })
   const changed = VERSIONS.flatMap(version =>
     [...objects[version]].filter(object => !objects[otherVersion(version)].has(object)),
@@ -196,7 +196,7 @@ export function* addDisabledChanges(
 }
 
 /**
- * Compares a cluster, and again with the other deployments that its changes concern. They may not be applied, so they
+ * Compares a cluster, and again with the other targets that its changes concern. They may not be applied, so they
  * only add entries, and never hide one.
  */
 export function* diffWithJoined(
@@ -206,7 +206,7 @@ export function* diffWithJoined(
 ): Task<ClusterDiff> {
   const alone = yield* diffCluster(snapshots, pair, settings)
   let diff = joinDiffs([alone])
-  for (const joinedPair of settings.deployment === undefined ? yield* findJoinedPairs(snapshots, pair, settings) : []) {
+  for (const joinedPair of settings.target === undefined ? yield* findJoinedPairs(snapshots, pair, settings) : []) {
     const joined = joinDiffs([yield* diffCluster(snapshots, joinedPair, settings)])
     // A note such as "no binding in these files grants it" may no longer be true.
     const notes = diff.notes.filter(note => joined.notes.includes(note))
@@ -221,8 +221,8 @@ function isBrokenByValues(switched: ClusterDiff, plain: ClusterDiff): boolean {
   return switched.rejectedCount > plain.rejectedCount || errorsIn(switched) > errorsIn(plain)
 }
 
-const asNotCompared = ({ deployment, path, line }: ChangedLine): NotCompared => ({
-  deployment,
+const asNotCompared = ({ target, path, line }: ChangedLine): NotCompared => ({
+  target,
   reason: `${path}:${line}, whose effect depends on values that are not known`,
   passesDanger: true,
 })
@@ -231,7 +231,7 @@ const asNotCompared = ({ deployment, path, line }: ChangedLine): NotCompared => 
  * Compares two versions of a policy that is not applied to a cluster, such as an audit policy. Either can be missing.
  */
 export function* diffStandalone(
-  { analyzer, deployment, ...pair }: StandalonePair,
+  { analyzer, target, ...pair }: StandalonePair,
   settings: DiffSettings,
   except: Compared['except'] = [],
 ): Task<Partial<Diff>> {
@@ -248,9 +248,9 @@ export function* diffStandalone(
   const { audit = [], notCompared = [] } = analyzer.questions.diff
     ? yield* analyzer.questions.diff({ ...versions, changes, except })
     : {}
-  const { toEntry, locationOf } = createLocator(() => deployment, settings)
+  const { toEntry, locationOf } = createLocator(() => target, settings)
   return {
     audit: audit.map(toEntry),
-    notCompared: notCompared.map(({ reason, cause }) => ({ deployment, reason, location: locationOf(cause) })),
+    notCompared: notCompared.map(({ reason, cause }) => ({ target, reason, location: locationOf(cause) })),
   }
 }

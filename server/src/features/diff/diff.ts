@@ -9,7 +9,7 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { mapVersions, type Versions } from '../../objects/changes.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { snapshotForDeployment } from '../../workspace/snapshot.ts'
+import { snapshotForTarget } from '../../workspace/snapshot.ts'
 import { describeUnread, findUnaccountedFiles } from './account.ts'
 import { describeUndeployedChanges } from './changed-gaps.ts'
 import { findChangedRemotes } from './changed-sources.ts'
@@ -29,26 +29,26 @@ import { pairUnchangedValuesFiles } from './values-files.ts'
  * then share all that is unchanged.
  */
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
-  const snapshots = mapVersions(version => snapshotForDeployment(given[version], settings))
+  const snapshots = mapVersions(version => snapshotForTarget(given[version], settings))
   const notCompared = (settings.unreadChanges ?? []).map(describeUnread)
   if (!hasChanges(snapshots)) return joinDiffs([{ notCompared }])
-  const concerned = settings.deployment === undefined ? yield* withoutOtherNamespaces(snapshots, settings) : snapshots
+  const concerned = settings.target === undefined ? yield* withoutOtherNamespaces(snapshots, settings) : snapshots
   return joinDiffs([yield* diffEverything(concerned, settings), { notCompared }])
 }
 
-/** Compares each cluster of these files that has a changed deployment, and accounts for every other changed file. */
+/** Compares each cluster of these files that has a changed target, and accounts for every other changed file. */
 export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const { nameOf } = snapshots.after
-  const isSelection = settings.deployment !== undefined
+  const isSelection = settings.target !== undefined
   const plan = yield* planDiff(snapshots, settings)
   const ofClusters = yield* (yield* comparePlan(snapshots, plan, settings)).complete()
   const ofFiles = [
     ...findChangedRemotes(snapshots, ofClusters.notCompared),
     ...findUnusedKustomizationFields(snapshots),
   ]
-  const isSelected = ({ deployment }: NotCompared) =>
+  const isSelected = ({ target }: NotCompared) =>
     !isSelection ||
-    plan.covered.after.some(({ files }) => [...files].some(path => nameOf(resolvePath(path, '..')) === deployment))
+    plan.covered.after.some(({ files }) => [...files].some(path => nameOf(resolvePath(path, '..')) === target))
   const standalone = pairStandalonePolicies(snapshots, plan.pairs, settings)
   return joinDiffs([
     ofClusters,
@@ -97,7 +97,7 @@ function* comparePlan(snapshots: Versions<Snapshot>, { pairs, changed }: DiffPla
       yield* mapTask(compared, ({ pair, diff }) => addDisabledChanges(snapshots, pair, diff, settings)),
     )
     const ofValuesFiles =
-      settings.deployment === undefined ? yield* diffWithValuesFiles(snapshots, changed, known, settings) : {}
+      settings.target === undefined ? yield* diffWithValuesFiles(snapshots, changed, known, settings) : {}
     return withoutRepeatedOptIns(joinDiffs([known, ofValuesFiles]))
   }
   return { enabled: compared.map(({ diff }) => diff), complete }

@@ -9,12 +9,12 @@ import { canBeDownloaded, remoteSourceOf } from '../../cluster/gap.ts'
 import { mapVersions, otherVersion, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { ChangeCoverage, MissCause, ReleaseVariant } from '../../workspace/charts/change-coverage.ts'
-import type { PlacedStatement } from '../../workspace/charts/chart-deployment.ts'
-import { type ChartDeployment, isChart } from '../../workspace/charts/chart-deployment.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
+import type { PlacedStatement } from '../../workspace/charts/chart-target.ts'
+import { type ChartTarget, isChart } from '../../workspace/charts/chart-target.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Target } from '../../workspace/target.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { isReadByAnswers } from './account.ts'
@@ -33,7 +33,7 @@ export interface SwitchedPair extends ClusterPair {
 }
 
 export interface ChangedLine {
-  deployment: string
+  target: string
   path: string
   line: number
 }
@@ -74,9 +74,9 @@ function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVa
     const counterpartOf = (path: string) => fileAt(findPathInOtherVersion(path, version, snapshots))?.text()
     return chart ? yield* chart.coverChanges(counterpartOf) : { renderings: [], missed: [] }
   })
-  const deployment = nameOf(charts.after.path)
+  const target = nameOf(charts.after.path)
   const toChangedLine = ({ file, statement }: PlacedStatement): ChangedLine => ({
-    deployment,
+    target,
     path: nameOf(file.path),
     line: findFirstLine(file.text(), statement),
   })
@@ -87,7 +87,7 @@ function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVa
   const missed = listFirstMissOfEachFile(coverages).map(({ targetStatement, cause }): NotCompared => {
     const { path, line } = toChangedLine(targetStatement)
     return {
-      deployment,
+      target,
       reason: `${path}:${line}, ${MISS_REASONS[cause]}`,
       ...(cause === 'values' && { passesDanger: true }),
       // A template that includes a helper of a missing dependency fails with any values.
@@ -95,7 +95,7 @@ function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVa
     }
   })
   const dependencies = describeChangedDependencies(charts).map(
-    (changed): NotCompared => ({ deployment, ...changed, needsDownload: true }),
+    (changed): NotCompared => ({ target, ...changed, needsDownload: true }),
   )
   return { switched, notCompared: [...missed, ...dependencies] }
 }
@@ -156,8 +156,8 @@ function describeChangedDependencies({
   before,
   after,
 }: {
-  before: ChartDeployment | undefined
-  after: ChartDeployment
+  before: ChartTarget | undefined
+  after: ChartTarget
 }): { dependency: string; reason: string }[] {
   const known = new Set(
     [...(before?.chart.missingSources ?? []), ...after.gaps.flatMap(gap => remoteSourceOf(gap) ?? [])].map(keyOfSource),
@@ -183,9 +183,9 @@ function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): Sw
 }
 
 /** Values and downloads can change what a chart prints, so there the output counts, and not the file. */
-function findChangedOptionalParts(snapshots: Versions<Snapshot>, pair: Versions<readonly Deployment[]>): string[] {
+function findChangedOptionalParts(snapshots: Versions<Snapshot>, pair: Versions<readonly Target[]>): string[] {
   const resources = mapVersions(version =>
-    pair[version].flatMap(deployment => deployment.resources).filter(({ optional }) => optional !== undefined),
+    pair[version].flatMap(target => target.resources).filter(({ optional }) => optional !== undefined),
   )
   const texts = mapVersions(version => new Set(resources[version].map(({ object }) => object.document.text)))
   const isChanged = ({ rendered, document, uri }: KubernetesObject) =>

@@ -9,14 +9,14 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { ReleaseVariant } from '../../workspace/charts/change-coverage.ts'
 import {
-  type ChartDeployment,
+  type ChartTarget,
   formatAssignment,
   PLACEHOLDER_VALUE,
   splitSetPath,
-} from '../../workspace/charts/chart-deployment.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
+} from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
+import type { Target } from '../../workspace/target.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Node } from '../../yaml/tree.ts'
@@ -25,7 +25,7 @@ import { listMappings, listScalarTexts } from '../../yaml/walk.ts'
 /** Both versions of a chart, and the further values that they are compared with. */
 export interface ChartVariant {
   /** Rendered without these values. `before` is undefined for a new chart. */
-  charts: { before: ChartDeployment | undefined; after: ChartDeployment }
+  charts: { before: ChartTarget | undefined; after: ChartTarget }
   values: ReleaseVariant
 }
 
@@ -65,7 +65,7 @@ function* areReadByBothVersions(invented: readonly string[], { charts, values }:
   return true
 }
 
-const joinOutput = ({ resources }: Deployment): string => resources.map(({ object }) => object.document.text).join()
+const joinOutput = ({ resources }: Target): string => resources.map(({ object }) => object.document.text).join()
 
 const mayHaveKeys = prefilter((file: SourceFile, keys: readonly (string | number)[]) =>
   keys.every(key => typeof key === 'number' || file.text().includes(key)),
@@ -91,7 +91,7 @@ function hasValue(node: Node | undefined, text: string): boolean {
 }
 
 /** Whether a network policy prints a placeholder that was invented for a label. Its connections then concern no real pods. */
-export function printsInventedLabel(releases: readonly Deployment[], { values }: ChartVariant): boolean {
+export function printsInventedLabel(releases: readonly Target[], { values }: ChartVariant): boolean {
   return (
     values.isMadeUp &&
     releases

@@ -1,5 +1,5 @@
 /**
- * A question joins the deployments that its answer reads, and so does a diff. A chart's ClusterRole gains a permission,
+ * A question joins the targets that its answer reads, and so does a diff. A chart's ClusterRole gains a permission,
  * and a plain file binds it: neither shows the gain alone.
  */
 
@@ -7,7 +7,7 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { createObjectChanges, mapVersions, otherVersion, VERSIONS, type Versions } from '../../objects/changes.ts'
-import { type ChartDeployment, isChart, toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
+import { type ChartTarget, isChart, toReleaseChoice } from '../../workspace/charts/chart-target.ts'
 import {
   createChangeTest,
   type DeployedObject,
@@ -19,11 +19,11 @@ import { ANYWHERE, appliedObjects, findDeployedNamespace } from '../../workspace
 import { isOnlyBoundIn, without } from '../../workspace/choice/rank.ts'
 import { findRelated } from '../../workspace/choice/related.ts'
 import { listDeclaredSubjects } from '../../workspace/choice/subjects.ts'
-import { type Deployment, isEntryPoint, isSwitchedOn } from '../../workspace/deployment.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { isEntryPoint, isSwitchedOn, type Target } from '../../workspace/target.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 
-/** The cluster of a pair again, with the other deployments that are relevant to its changes. Those that conflict get a pair each. */
+/** The cluster of a pair again, with the other targets that are relevant to its changes. Those that conflict get a pair each. */
 export function* findJoinedPairs(
   snapshots: Versions<Snapshot>,
   pair: ClusterPair,
@@ -44,7 +44,7 @@ export function* findJoinedPairs(
     const namespace =
       pair.namespace ??
       options.namespace ??
-      findWrittenNamespace(listObjects(added).filter(({ object, deployment }) => isRead(object, deployment)))
+      findWrittenNamespace(listObjects(added).filter(({ object, target }) => isRead(object, target)))
     const placed = {
       before: yield* placeCharts(pair.before, namespace),
       after: yield* placeCharts(pair.after, namespace),
@@ -56,17 +56,15 @@ export function* findJoinedPairs(
   return joinedPairs
 }
 
-const listObjects = (deployments: readonly Deployment[]): DeployedObject[] =>
-  deployments.flatMap(deployment => appliedObjects(deployment).map(object => ({ object, deployment })))
+const listObjects = (targets: readonly Target[]): DeployedObject[] =>
+  targets.flatMap(target => appliedObjects(target).map(object => ({ object, target })))
 
 /** Both versions of each object that differs. A workload only counts if policies can see the difference. */
 function listChangedObjects(pair: ClusterPair): DeployedObject[] {
   const parts = pair.parts ?? []
   const objects = mapVersions(version => {
-    const changedDeployments = without(pair[version], pair[otherVersion(version)])
-    return listObjects(
-      changedDeployments.map(deployment => (parts.length > 0 ? { ...deployment, openParts: parts } : deployment)),
-    )
+    const changedTargets = without(pair[version], pair[otherVersion(version)])
+    return listObjects(changedTargets.map(target => (parts.length > 0 ? { ...target, openParts: parts } : target)))
   })
   const changes = createObjectChanges(mapVersions(version => objects[version].map(({ object }) => object)))
   return VERSIONS.flatMap(version =>
@@ -78,58 +76,54 @@ function listChangedObjects(pair: ClusterPair): DeployedObject[] {
   )
 }
 
-/** The built deployments and the releases of charts that are not in the pair, and that have a relevant object. */
+/** The built targets and the releases of charts that are not in the pair, and that have a relevant object. */
 function* findRelatedToChanges(
   snapshot: Snapshot,
   pair: ClusterPair,
   changed: readonly DeployedObject[],
   options: ExplainOptions,
 ) {
-  const { built, charts } = yield* snapshot.deployments()
+  const { built, charts } = yield* snapshot.targets()
   const entryPoints = pair.after.filter(isEntryPoint)
-  const canJoin = (deployment: Deployment) =>
+  const canJoin = (target: Target) =>
     entryPoints.length === 0 ||
-    listDeclaredSubjects(deployment).some(({ type, namespace, name }) =>
-      isOnlyBoundIn([deployment], entryPoints, { type, namespace, name }),
+    listDeclaredSubjects(target).some(({ type, namespace, name }) =>
+      isOnlyBoundIn([target], entryPoints, { type, namespace, name }),
     )
   return yield* findRelated({
     charts: charts.filter(({ chart }) => !pair.after.some(release => isChart(release) && release.chart === chart)),
-    built: without(built, pair.after).filter(deployment => isSwitchedOn(deployment) && !isEntryPoint(deployment)),
+    built: without(built, pair.after).filter(target => isSwitchedOn(target) && !isEntryPoint(target)),
     kinds: listKindsForChanges(changed),
     subjects: [{ type: 'pods', namespace: findWrittenNamespace(changed) }],
     choice: toReleaseChoice(options),
     createTest(candidates) {
       const isRead = createChangeTest(changed, [...pair.after, ...candidates])
-      const isRelated = (deployment: Deployment) =>
-        appliedObjects(deployment).some(object => isRead(object, deployment)) && canJoin(deployment)
+      const isRelated = (target: Target) =>
+        appliedObjects(target).some(object => isRead(object, target)) && canJoin(target)
       return { isRead, isRelated }
     },
   })
 }
 
 const findWrittenNamespace = (objects: readonly DeployedObject[]): string | undefined =>
-  objects.map(({ object, deployment }) => findDeployedNamespace(object, deployment)).find(name => name !== ANYWHERE)
+  objects.map(({ object, target }) => findDeployedNamespace(object, target)).find(name => name !== ANYWHERE)
 
 /** Installs the charts next to the objects that they join. */
-const placeCharts = (deployments: readonly Deployment[], namespace: string | undefined): Task<Deployment[]> =>
-  mapTask(deployments, function* (deployment) {
-    const canMove = namespace !== undefined && isChart(deployment) && !deployment.hasOwnNamespace
-    return canMove ? yield* deployment.inNamespace(namespace) : deployment
+const placeCharts = (targets: readonly Target[], namespace: string | undefined): Task<Target[]> =>
+  mapTask(targets, function* (target) {
+    const canMove = namespace !== undefined && isChart(target) && !target.hasOwnNamespace
+    return canMove ? yield* target.inNamespace(namespace) : target
   })
 
-/** The same deployments in another version of the files, as far as it has them. */
-function* findCounterparts(
-  snapshot: Snapshot,
-  deployments: readonly Deployment[],
-  options: ExplainOptions,
-): Task<Deployment[]> {
-  const { built, charts } = yield* snapshot.deployments()
-  const deployLike = function* ({ path, namespace }: ChartDeployment) {
+/** The same targets in another version of the files, as far as it has them. */
+function* findCounterparts(snapshot: Snapshot, targets: readonly Target[], options: ExplainOptions): Task<Target[]> {
+  const { built, charts } = yield* snapshot.targets()
+  const deployLike = function* ({ path, namespace }: ChartTarget) {
     const chart = charts.find(candidate => candidate.path === path)
     return chart ? [yield* chart.deploy({ ...toReleaseChoice(options), namespace })] : []
   }
-  const counterparts = yield* mapTask(deployments, function* (deployment): Task<Deployment[]> {
-    return isChart(deployment) ? yield* deployLike(deployment) : built.filter(({ path }) => path === deployment.path)
+  const counterparts = yield* mapTask(targets, function* (target): Task<Target[]> {
+    return isChart(target) ? yield* deployLike(target) : built.filter(({ path }) => path === target.path)
   })
   return counterparts.flat()
 }

@@ -1,4 +1,4 @@
-/** Maps the causes of a diff entry to deployments and source ranges. */
+/** Maps the causes of a diff entry to targets and source ranges. */
 
 import type { EntryDraft } from '../../analyzers/diff.ts'
 import type { DiffLocation } from '../../api/diff.ts'
@@ -9,13 +9,13 @@ import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { findOriginObjects, findSourcePaths } from '../../workspace/answers/alternatives.ts'
 import type { ChosenCluster } from '../../workspace/choice/chosen-cluster.ts'
-import { collectAssumptions } from '../../workspace/deployment.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { collectAssumptions } from '../../workspace/target.ts'
 import { displayText } from '../../yaml/placeholder.ts'
 import type { DiffSettings } from './settings.ts'
 
-/** Gives drafts their deployments and ranges. */
+/** Gives drafts their targets and ranges. */
 export function createPlacer(
   snapshots: Versions<Snapshot>,
   candidates: Versions<ChosenCluster>,
@@ -23,23 +23,23 @@ export function createPlacer(
 ) {
   const paths = new Set<string>()
   const causes = new Set<KubernetesObject>()
-  const deploymentOf = memoize((object: KubernetesObject) => {
+  const targetOf = memoize((object: KubernetesObject) => {
     for (const origin of findOriginObjects([object], candidates.after)) causes.add(origin)
-    const [path = candidates.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
+    const [path = candidates.after.targets[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
       findSourcePaths([object], candidates[version]),
     )
     paths.add(path)
     return snapshots.after.nameOf(path)
   })
   const assumptions = () =>
-    candidates.after.deployments.flatMap(deployment =>
-      paths.has(deployment.path) ? collectAssumptions(deployment, object => causes.has(object)) : [],
+    candidates.after.targets.flatMap(target =>
+      paths.has(target.path) ? collectAssumptions(target, object => causes.has(object)) : [],
     )
-  return { ...createLocator(deploymentOf, settings), deploymentOf, assumptions }
+  return { ...createLocator(targetOf, settings), targetOf, assumptions }
 }
 
 /** Turns the causes of a change into places in files. A removed object is located in the old version of its file. */
-export function createLocator(deploymentOf: (object: KubernetesObject) => string, { locate }: DiffSettings) {
+export function createLocator(targetOf: (object: KubernetesObject) => string, { locate }: DiffSettings) {
   const locationOf = memoize((cause: Cause): DiffLocation => {
     const { object, at } = findWrittenPlace(cause.object, cause.at)
     const isRemoved = cause.version === 'before'
@@ -57,7 +57,7 @@ export function createLocator(deploymentOf: (object: KubernetesObject) => string
   })
   const toEntry = <Entry>({ causes: [cause, ...others], owner, ...entry }: EntryDraft<Entry>) => ({
     ...entry,
-    deployment: deploymentOf(owner ?? cause.object),
+    target: targetOf(owner ?? cause.object),
     location: locationOf(cause),
     relatedLocations: others.map(locationOf),
   })

@@ -16,7 +16,7 @@ export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
   }
 }
 
-/** Clusters have deployments in common. */
+/** Clusters have targets in common. */
 const removeDuplicates = <T>(entries: readonly T[]): T[] => [
   ...new Map(entries.map(entry => [JSON.stringify(entry), entry])).values(),
 ]
@@ -27,7 +27,7 @@ const dangerFirst = <T extends DiffEntry>(entries: readonly T[]): T[] =>
 /** A new workload is listed once, and not again for each value that changes one of its ports. */
 function serializeEffect(entry: DiffEntry | ConnectionChange): string {
   if ('workload' in entry && entry.workload) return JSON.stringify([entry.from.name, entry.workload.change])
-  const { deployment, location, relatedLocations, dependsOn, optInValues, ...effect } = entry
+  const { target, location, relatedLocations, dependsOn, optInValues, ...effect } = entry
   return JSON.stringify(effect)
 }
 
@@ -67,7 +67,7 @@ export function withoutRepeatedOptIns(diff: Diff): Diff {
     const realFirst = entries.toSorted(
       (a, b) => Number(a.optInValues !== undefined) - Number(b.optInValues !== undefined),
     )
-    const kept = new Set(distinctBy(realFirst, entry => entry.deployment + serializeEffect(entry)))
+    const kept = new Set(distinctBy(realFirst, entry => entry.target + serializeEffect(entry)))
     return entries.filter(entry => !entry.optInValues || kept.has(entry))
   }
   const failingReasons = new Set(

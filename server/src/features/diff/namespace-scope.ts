@@ -34,7 +34,7 @@ export function* withoutOtherNamespaces(
   // Flux and Argo CD apply plain files too, and can move them into any namespace.
   if (!scope || VERSIONS.some(version => snapshots[version].project().entryFiles().length > 0)) return snapshots
 
-  // The files of a folder are one deployment, which gives the entries their name.
+  // The files of a folder are one target, which gives the entries their name.
   const folders = new Set(changed.map(({ path }) => resolvePath(path, '..')))
   const { after } = snapshots
   const isLeftOut = (file: SourceFile) =>

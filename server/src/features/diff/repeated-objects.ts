@@ -1,21 +1,21 @@
-/** An object that a deployment has twice. Either copy can be the one that stays, as when kube-apiserver refuses the other. */
+/** An object that a target has twice. Either copy can be the one that stays, as when kube-apiserver refuses the other. */
 
 import { groupBy } from '../../base/group-by.ts'
 import { formatKindAndName, type Versions } from '../../objects/changes.ts'
 import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { appliedObjects } from '../../workspace/choice/contents.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Target } from '../../workspace/target.ts'
 import { isSameNode } from '../../yaml/same-content.ts'
 import { isReadByAnswers } from './account.ts'
 import type { ChangedObjectReason } from './changed-sources.ts'
 
 /** The objects whose copies differ from each other after the change, unless they are all as they were before. */
-export function findChangedCopies(pair: Versions<readonly Deployment[]>, snapshot: Snapshot): ChangedObjectReason[] {
-  const changed = pair.after.filter(deployment => !pair.before.includes(deployment))
-  const repeated = changed.flatMap(deployment =>
-    [...groupCopies([deployment], snapshot)].filter(([, copies]) => differFromEachOther(copies)),
+export function findChangedCopies(pair: Versions<readonly Target[]>, snapshot: Snapshot): ChangedObjectReason[] {
+  const changed = pair.after.filter(target => !pair.before.includes(target))
+  const repeated = changed.flatMap(target =>
+    [...groupCopies([target], snapshot)].filter(([, copies]) => differFromEachOther(copies)),
   )
   const earlier = repeated.length > 0 ? groupCopies(pair.before, snapshot) : undefined
   return repeated.flatMap(([title, copies]) => {
@@ -27,8 +27,8 @@ export function findChangedCopies(pair: Versions<readonly Deployment[]>, snapsho
 }
 
 /** The labels of the copies of a Namespace add up. */
-function groupCopies(deployments: readonly Deployment[], snapshot: Snapshot) {
-  const objects = deployments
+function groupCopies(targets: readonly Target[], snapshot: Snapshot) {
+  const objects = targets
     .flatMap(appliedObjects)
     .filter(object => object.kind !== 'Namespace' && isFinalObject(object) && isReadByAnswers(object, snapshot))
     .filter(object => readObjectName(object).name !== '')

@@ -8,16 +8,16 @@ import type { GrantedRule } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
+import type { Target } from '../../workspace/target.ts'
 
 /** Notes such as "The copy of ClusterRole kiln in laptop.yaml lacks create on jobs (batch)." */
 export function describeOutdatedCopies(
   changes: readonly PermissionChange[],
-  deployments: readonly Deployment[],
+  targets: readonly Target[],
   snapshot: Snapshot,
 ): string[] {
   const gains = changes.filter(
@@ -30,7 +30,7 @@ export function describeOutdatedCopies(
   )
   return roles.flatMap(role => {
     const rules = gains.filter(({ location }) => location.object === role.object).map(({ rule }) => rule)
-    return describeMissing(role, splitGrantedRules(rules), findCopies(role, deployments, snapshot), snapshot) ?? []
+    return describeMissing(role, splitGrantedRules(rules), findCopies(role, targets, snapshot), snapshot) ?? []
   })
 }
 
@@ -58,9 +58,9 @@ const listRules = (role: KubernetesObject) => indexRbac([role]).roles.flatMap(({
 const mayHaveRoleNamed = prefilter((file: SourceFile, name: string) => file.text().includes(name))
 
 /** The roles with the same kind and name in other manifests. Files in the same build, such as bases and patches, are excluded. */
-function findCopies(role: DiffLocation, deployments: readonly Deployment[], { files }: Snapshot): KubernetesObject[] {
+function findCopies(role: DiffLocation, targets: readonly Target[], { files }: Snapshot): KubernetesObject[] {
   const ownPath = resolvePath(role.uri)
-  const builds = deployments.filter(({ source, files }) => source !== 'files' && files.has(ownPath))
+  const builds = targets.filter(({ source, files }) => source !== 'files' && files.has(ownPath))
   const isSameRole = (object: KubernetesObject) => {
     const { name, namespace } = readObjectName(object)
     return (

@@ -6,23 +6,23 @@ import type { DiffOptions } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { mapVersions, type Version, type Versions } from '../../objects/changes.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
 import type { Resource } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Target } from '../../workspace/target.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { isFileUnchanged } from './cluster-pairs.ts'
 
 interface Standalone {
   object: KubernetesObject
   analyzer: Analyzer
-  deployment: string
+  target: string
 }
 
 export type StandalonePair = Omit<Standalone, 'object'> & Partial<Versions<KubernetesObject>>
 
 /** Policies with the same key are paired in their order. What is left tries the next key, as after a file is renamed. */
 const PAIRING_KEYS: readonly ((policy: Standalone) => string)[] = [
-  ({ object, deployment }) => `${deployment} ${object.uri}`,
+  ({ object, target }) => `${target} ${object.uri}`,
   ({ object }) => object.document.text,
   () => '',
 ]
@@ -33,12 +33,12 @@ const PAIRING_KEYS: readonly ((policy: Standalone) => string)[] = [
  */
 export function pairStandalonePolicies(
   snapshots: Versions<Snapshot>,
-  clusters: readonly Versions<readonly Deployment[]>[],
+  clusters: readonly Versions<readonly Target[]>[],
   options: DiffOptions,
 ): StandalonePair[] {
   const unpaired = mapVersions(version => {
-    const deployments = [...new Set(clusters.flatMap(pair => pair[version]))]
-    return new Set(listChangeablePolicies(version, deployments, snapshots, options))
+    const targets = [...new Set(clusters.flatMap(pair => pair[version]))]
+    return new Set(listChangeablePolicies(version, targets, snapshots, options))
   })
   const pairs: StandalonePair[] = []
   for (const keyOf of PAIRING_KEYS) {
@@ -59,22 +59,20 @@ export function pairStandalonePolicies(
 /** The policies in changed files, and those that values or patches can change although their own file is the same. */
 function listChangeablePolicies(
   version: Version,
-  deployments: readonly Deployment[],
+  targets: readonly Target[],
   snapshots: Versions<Snapshot>,
   options: DiffOptions,
 ): Standalone[] {
   const { files, reader } = snapshots[version]
-  const toPolicies = (objects: readonly KubernetesObject[], deploymentPath: string): Standalone[] =>
+  const toPolicies = (objects: readonly KubernetesObject[], targetPath: string): Standalone[] =>
     objects.flatMap(object => {
       const policy = reader.policyOf(object)
-      return policy && !policy.analyzer.storage ? { ...policy, deployment: snapshots.after.nameOf(deploymentPath) } : []
+      return policy && !policy.analyzer.storage ? { ...policy, target: snapshots.after.nameOf(targetPath) } : []
     })
-  const built = deployments.flatMap(({ resources, path }) => toPolicies(resources.flatMap(listGeneratedObjects), path))
+  const built = targets.flatMap(({ resources, path }) => toPolicies(resources.flatMap(listGeneratedObjects), path))
   const written = [...files.values()]
     .filter(({ path, uri }) => !isFileUnchanged(path, snapshots) && !built.some(({ object }) => object.uri === uri))
-    .filter(
-      ({ path }) => options.deployment === undefined || deployments.some(deployment => deployment.files.has(path)),
-    )
+    .filter(({ path }) => options.target === undefined || targets.some(target => target.files.has(path)))
     .flatMap(file => toPolicies(file.objects(), file.path.replace(/\/?[^/]*$/, '')))
   return [...built, ...written]
 }

@@ -122,7 +122,7 @@ export function findUnusedKustomizationFields(snapshots: Versions<Snapshot>): No
       nodeToValue(snapshots[version].project().kustomizationAt(folder)?.object.root),
     )
     const fields = findChangedUnknownFields(contents, OF_KUSTOMIZATION)
-    return fields.length > 0 ? { deployment: nameOf(folder), reason: describeFields(fields, nameOf(path)) } : []
+    return fields.length > 0 ? { target: nameOf(folder), reason: describeFields(fields, nameOf(path)) } : []
   })
 }
 

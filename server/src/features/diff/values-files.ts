@@ -11,25 +11,25 @@ import {
   isChart,
   type ReleaseChoice,
   toReleaseChoice,
-} from '../../workspace/charts/chart-deployment.ts'
+} from '../../workspace/charts/chart-target.ts'
 import { findShareOfKeys, isValuesFileOf } from '../../workspace/charts/values-files.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
 import { foldersAround, isInsideFolder } from '../../workspace/gitops/repository.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
+import type { Target } from '../../workspace/target.ts'
 import { findChangedFiles } from './changed-files.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 import { isFileUnchanged } from './cluster-pairs.ts'
 import { findPathInOtherVersion } from './moved-charts.ts'
 
-/** Each such file that has changed and that no deployment reads, as its chart with this file. */
+/** Each such file that has changed and that no target reads, as its chart with this file. */
 export function* pairValuesFiles(
   snapshots: Versions<Snapshot>,
   pairs: readonly ClusterPair[],
   options: ExplainOptions,
 ): Task<ClusterPair[]> {
-  const { charts } = yield* snapshots.after.deployments()
+  const { charts } = yield* snapshots.after.targets()
   const isUnread = createUnreadTest(pairs, charts)
   const files = findChangedFiles(snapshots, 'after').filter(isUnread)
   const uses = distinctUses([
@@ -43,7 +43,7 @@ export function* pairValuesFiles(
 function* listEarlierUses(files: readonly SourceFile[], { before, after }: Versions<Snapshot>): Task<ValuesUse[]> {
   const earlierFiles = files.flatMap(({ uri }) => before.files.get(uri) ?? [])
   if (earlierFiles.length === 0) return []
-  const { charts } = yield* before.deployments()
+  const { charts } = yield* before.targets()
   return listUses(earlierFiles, charts, before).filter(({ folder }) => after.project().charts.folders.has(folder))
 }
 
@@ -56,7 +56,7 @@ export function* pairUnchangedValuesFiles(
   const { after } = snapshots
   const changedCharts = changed.flatMap(pair => pair.after.filter(isChart)).map(({ chart }) => chart)
   if (changedCharts.length === 0) return []
-  const { charts } = yield* after.deployments()
+  const { charts } = yield* after.targets()
   const files = [...after.files.values()]
     .filter(file => changedCharts.some(chart => isValuesFileOf(chart, file, after.project())))
     .filter(file => isFileUnchanged(file.path, snapshots))
@@ -66,7 +66,7 @@ export function* pairUnchangedValuesFiles(
   )
   return yield* mapTask(uses, function* (use) {
     // The entries are only comparable with those of the chart's own pair if they are for the same release.
-    const isOfUse = (deployment: Deployment) => isChart(deployment) && deployment.chart.folder === use.folder
+    const isOfUse = (target: Target) => isChart(target) && target.chart.folder === use.folder
     const pair = changed.find(({ after }) => after.some(isOfUse))
     const { release, namespace } = pair?.after.filter(isChart).find(isOfUse) ?? {}
     const named = pair?.except ? { release, namespace } : {}
@@ -74,7 +74,7 @@ export function* pairUnchangedValuesFiles(
   })
 }
 
-/** Whether no deployment has a file as its values already. */
+/** Whether no target has a file as its values already. */
 const createUnreadTest =
   (pairs: readonly ClusterPair[], charts: readonly InstallableChart[]) =>
   ({ path }: SourceFile): boolean =>

@@ -8,7 +8,7 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatMore } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
+import type { OpenTarget } from '../../workspace/choice/open-target.ts'
 import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
@@ -73,7 +73,7 @@ export function summarizePolicy(
 export function summarizeRenderedPolicy(
   at: StreamDocument,
   position: Position,
-  options: FeatureOptions & { deployed: OpenDeployment },
+  options: FeatureOptions & { deployed: OpenTarget },
 ): string | undefined {
   const { deployed } = options
   const [first, ...others] = filterPolicies(deployed, findDeployedObjectsAt(deployed, at, position))

@@ -19,7 +19,7 @@ import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { spotAt } from '../../yaml/spot.ts'
 import type { Hover } from './hover.ts'
 
-/** Describes the image as the first deployment builds it, so with kustomize's `images` and a chart's values. */
+/** Describes the image as the first target builds it, so with kustomize's `images` and a chart's values. */
 export function* imageHoverAt(
   uri: string,
   stream: YamlStream,

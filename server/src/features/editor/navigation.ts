@@ -2,7 +2,7 @@ import type { ObjectPlace, Reference } from '../../analyzers/reference.ts'
 import type { Position, Range } from '../../api/text.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
+import type { OpenTarget } from '../../workspace/choice/open-target.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { objectsByAnalyzer } from '../../workspace/supported-objects.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
@@ -33,7 +33,7 @@ export function navigationAt(
   snapshot: Snapshot,
   outer: YamlDocument,
   position: Position,
-  deployed?: OpenDeployment,
+  deployed?: OpenTarget,
 ): Navigation {
   const { policies: objects, manifests: cluster } = deployed?.cluster() ?? snapshot.written()
   const allObjects = deployed?.objects() ?? snapshot.writtenObjects()

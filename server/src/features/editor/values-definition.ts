@@ -5,7 +5,7 @@ import type { Position } from '../../api/text.ts'
 import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
 import { findWrittenSpan } from '../../workspace/charts/rendered-objects.ts'
-import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
+import type { OpenTarget } from '../../workspace/choice/open-target.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Project } from '../../workspace/project.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
@@ -34,11 +34,7 @@ export function valuesReferenceAt({ text, lineStarts }: YamlDocument, { line, ch
 }
 
 /** The place that sets a value. Mappings are merged, so each of them counts. If no file has the value, the keys above it. */
-export function findValuesDefinitions(
-  { snapshot, objects }: OpenDeployment,
-  uri: string,
-  keys: string[],
-): ObjectPlace[] {
+export function findValuesDefinitions({ snapshot, objects }: OpenTarget, uri: string, keys: string[]): ObjectPlace[] {
   const project = snapshot.project()
   const path = resolvePath(uri)
   const around = [...project.charts.folders].filter(chartFolder => path.startsWith(toFolderPrefix(chartFolder)))

@@ -10,14 +10,14 @@ import { isSkippedByGo } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { failedTemplateOf } from '../../cluster/gap.ts'
-import { type ChartDeployment, compareChartVersions, toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
+import { type ChartTarget, compareChartVersions, toReleaseChoice } from '../../workspace/charts/chart-target.ts'
 import { appliedObjects } from '../../workspace/choice/contents.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type GeneratedRole, listGeneratedRoles } from './generated-roles.ts'
 
 export interface ChartCopy {
   generated: GeneratedRole
-  release: ChartDeployment
+  release: ChartTarget
   /** The roles that the chart binds to service accounts. */
   roles: readonly IndexedRole[]
 }
@@ -31,7 +31,7 @@ export function* findChartCopies(snapshot: Snapshot, options: CheckOptions): Tas
   const releases = generatedRoles.length > 0 ? yield* renderChartsWithRoles(snapshot, options) : []
   return generatedRoles.flatMap(generated => {
     const wanted = permissionsOfRole(generated)
-    const countIn = (release: ChartDeployment) => wanted.filter(createChartTest(release)).length
+    const countIn = (release: ChartTarget) => wanted.filter(createChartTest(release)).length
     const [release] = releases.toSorted((a, b) => countIn(b) - countIn(a) || compareChartVersions(b.chart, a.chart))
     return release && countIn(release) >= LEAST_SHARE * wanted.length
       ? { generated, release, roles: boundRoles(release) }
@@ -39,8 +39,8 @@ export function* findChartCopies(snapshot: Snapshot, options: CheckOptions): Tas
   })
 }
 
-function* renderChartsWithRoles(snapshot: Snapshot, options: CheckOptions): Task<ChartDeployment[]> {
-  const { charts } = yield* snapshot.deployments()
+function* renderChartsWithRoles(snapshot: Snapshot, options: CheckOptions): Task<ChartTarget[]> {
+  const { charts } = yield* snapshot.targets()
   const withRoles = charts.filter(({ chart }) =>
     chart.files.some(file => file.path.includes('templates/') && file.text().includes('Role')),
   )
@@ -53,7 +53,7 @@ const permissionsOfRole = ({ role }: GeneratedRole): GrantedRule[] =>
   splitGrantedRules(role.model.rules.map(withoutResourceNames))
 
 /** The roles that a chart offers to people, such as those for "view" and "edit", do not help the operator. */
-const boundRoles = memoizeByObject((release: ChartDeployment): IndexedRole[] => {
+const boundRoles = memoizeByObject((release: ChartTarget): IndexedRole[] => {
   const index = indexRbac(appliedObjects(release).filter(({ kind = '' }) => ROLES_AND_BINDINGS.includes(kind)))
   const bindings = index.bindings.filter(({ model }) => model.subjects.some(({ kind }) => kind === 'ServiceAccount'))
   const granted = bindings.map(index.roleOf)
@@ -64,7 +64,7 @@ const boundRoles = memoizeByObject((release: ChartDeployment): IndexedRole[] => 
   ]
 })
 
-export const createChartTest = memoizeByObject((release: ChartDeployment) =>
+export const createChartTest = memoizeByObject((release: ChartTarget) =>
   createGrantTest(boundRoles(release).flatMap(({ model }) => model.rules.map(withoutResourceNames))),
 )
 
@@ -75,7 +75,7 @@ export function* findMissingInCharts(
   options: CheckOptions,
 ): Task<GrantedRule[]> {
   const releases = yield* renderChartsWithRoles(snapshot, options)
-  const withoutGranted = (permissions: readonly GrantedRule[], release: ChartDeployment) =>
+  const withoutGranted = (permissions: readonly GrantedRule[], release: ChartTarget) =>
     permissions.filter(permission => !createChartTest(release)(permission))
   let missing = releases.reduce(withoutGranted, permissionsOfRole(generated))
   for (const release of releases) {

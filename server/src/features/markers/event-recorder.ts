@@ -25,14 +25,14 @@ import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { failedTemplateOf } from '../../cluster/gap.ts'
 import { readPodTexts } from '../../cluster/read-containers.ts'
 import { ruleDocsPath } from '../../rules/rule-page.ts'
-import { type ChartDeployment, toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
+import { type ChartTarget, toReleaseChoice } from '../../workspace/charts/chart-target.ts'
 import { appliedObjects } from '../../workspace/choice/contents.ts'
 import { getClusterPart } from '../../workspace/cluster.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
 import { foldersAround } from '../../workspace/gitops/repository.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
+import type { Target } from '../../workspace/target.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { writeChanges } from '../allow/changes.ts'
 import type { FileEdit } from '../allow/file-edit.ts'
@@ -93,7 +93,7 @@ function withoutGranted(requirements: readonly Requirement[], rules: readonly Gr
  * workload runs the Go program, so any of them counts.
  */
 function* compareWithRoles(requirements: readonly Requirement[], snapshot: Snapshot, options: CheckOptions) {
-  const { built, charts, includedCharts } = yield* snapshot.deployments()
+  const { built, charts, includedCharts } = yield* snapshot.targets()
   const releases = yield* mapTask([...charts, ...includedCharts], chart => chart.deploy(toReleaseChoice(options)))
   const withOtherValues = yield* mapTask(releases.filter(mentionsEventsGroup), renderDisabledRules)
   const granted = [...built, ...releases].flatMap(listRolesOfWorkloads)
@@ -108,11 +108,11 @@ function* compareWithRoles(requirements: readonly Requirement[], snapshot: Snaps
 
 const listRules = ({ rules }: GrantedRole): GrantedRule[] => rules.map(({ rule }) => rule)
 
-const mentionsEventsGroup = ({ chart }: ChartDeployment): boolean =>
+const mentionsEventsGroup = ({ chart }: ChartTarget): boolean =>
   chart.files.some(file => file.text().includes(EVENTS_GROUP))
 
 /** The rules that other values add to a chart. Text that no values enable, or that cannot be rendered, may have the permission too. */
-function* renderDisabledRules(release: ChartDeployment): Task<{ rules: GrantedRule[]; hasUnknownRule: boolean }> {
+function* renderDisabledRules(release: ChartTarget): Task<{ rules: GrantedRule[]; hasUnknownRule: boolean }> {
   const { renderings, unreached } = yield* release.coverKinds(ROLES_AND_BINDINGS)
   const variants = yield* mapTask(renderings, ({ set }) => release.withValues(set))
   const unknownTexts = [
@@ -126,8 +126,8 @@ function* renderDisabledRules(release: ChartDeployment): Task<{ rules: GrantedRu
 }
 
 /** The roles that are bound to the accounts of workloads. Accounts are matched by name, because files often omit the namespace. */
-const listRolesOfWorkloads = memoizeByObject((deployment: Deployment): GrantedRole[] => {
-  const objects = appliedObjects(deployment)
+const listRolesOfWorkloads = memoizeByObject((target: Target): GrantedRole[] => {
+  const objects = appliedObjects(target)
   const workloads = objects.flatMap(object => getClusterPart(object).workloads)
   const accounts = new Set(workloads.map(workload => readPodTexts(workload).serviceAccountName))
   const index = indexRbac(objects.filter(({ kind = '' }) => ROLES_AND_BINDINGS.includes(kind)))

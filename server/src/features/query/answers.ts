@@ -4,10 +4,10 @@ import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import type { AnalyzerId, ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
-import { withoutDeployments } from '../../api/answer-notes.ts'
-import type { AboutDeployments } from '../../api/deployment.ts'
+import { emptyProvenance } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
+import type { AnswerProvenance } from '../../api/target.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
@@ -44,8 +44,8 @@ export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isB
   auditPolicies?: readonly SupportedObject[]
 }
 
-/** An answer, and what it says about its deployments. */
-export type DeployedAnswer = ExplanationDraft & { about(): Task<AboutDeployments> }
+/** An answer, and what it says about its targets. */
+export type DeployedAnswer = ExplanationDraft & { about(): Task<AnswerProvenance> }
 
 /** The analyzers that answer a request, in the order of their answers. */
 export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
@@ -54,14 +54,14 @@ export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
 }
 
 /**
- * Asks each analyzer that can answer the request. Audit policies answer on their own, and the others for a deployment.
+ * Asks each analyzer that can answer the request. Audit policies answer on their own, and the others for a target.
  */
 export function* answerRequest(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
   const asked = (options.asked ?? analyzers).filter(
     ({ id }) => findAnsweringAnalyzers(request).includes(id) && !snapshot.memo(findStoredCluster)?.lacks.includes(id),
   )
   const answersByAnalyzer = yield* mapTask(asked, analyzer =>
-    (analyzer.relations ? askDeployments : askAuditPolicies)(request, analyzer, snapshot, options),
+    (analyzer.relations ? askTargets : askAuditPolicies)(request, analyzer, snapshot, options),
   )
   // Next to an audit policy, "denied" is only of interest if the files have anything about RBAC.
   const isAudited = answersByAnalyzer.some(([first]) => first?.kind === 'audit-policy')
@@ -75,11 +75,11 @@ export function* answerRequest(request: Request, snapshot: Snapshot, options: An
 }
 
 /**
- * One analyzer's answer from the deployments that the request is about. A pasted denial is evidence that overrides
- * gaps. Without any such deployment there is no verdict. Otherwise gaps and disagreeing alternatives turn it into
+ * One analyzer's answer from the targets that the request is about. A pasted denial is evidence that overrides
+ * gaps. Without any such target there is no verdict. Otherwise gaps and disagreeing alternatives turn it into
  * "depends".
  */
-function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
+function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const question = createQuestion(request, analyzer, options)
   const answer = yield* askSnapshot(snapshot, question, options)
   const { rejected } = answer
@@ -93,7 +93,7 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const withAbout = (drafts: readonly ExplanationDraft[]) => drafts.map(draft => ({ ...draft, about }))
   const noteRejection = (drafts: ExplanationDraft[]) => (rejected ? withRejection(drafts, rejected) : drafts)
   if (question.isObserved) return withAbout(noteRejection(value).map(draft => withEvidence(draft, answer, snapshot)))
-  if (answer.hasNoDeployment && !question.isFinal?.(value))
+  if (answer.hasNoTarget && !question.isFinal?.(value))
     return withAbout(value.map(draft => withoutVerdict(draft, question.subjects, answer, snapshot)))
   const shown = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
   const drafts = shown.flatMap(({ value, conditions }) => value.map(draft => withConditions(draft, conditions)))
@@ -113,10 +113,10 @@ function* answerWithoutObjects(
   request: Request,
   analyzer: Analyzer,
   snapshot: Snapshot,
-  { conditions, hasNoDeployment }: SnapshotAnswer<unknown>,
+  { conditions, hasNoTarget }: SnapshotAnswer<unknown>,
   options: AnswerOptions,
 ): Task<ExplanationDraft[]> {
-  if (conditions.length === 0 && !hasNoDeployment) return []
+  if (conditions.length === 0 && !hasNoTarget) return []
   const written = yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options)
   return snapshot.project().charts.folders.size > 0 ? written.flatMap(withoutPolicies) : written
 }
@@ -194,7 +194,7 @@ function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snaps
     return {
       ...answer,
       trace: () => [...answer.trace(), ...added()],
-      about: () => completedTask(withoutDeployments()),
+      about: () => completedTask(emptyProvenance()),
     }
   })
 }
@@ -209,7 +209,7 @@ const AUDIT_RULE = /\blevel[\\"']*: *[\\"']*(?:None|Metadata|Request|[{$])/i
 
 const mayHavePolicy = prefilter((text: string, { group }: Analyzer) => text.includes(group) || AUDIT_RULE.test(text))
 
-/** It spares building all deployments for a repository without audit policies. */
+/** It spares building all targets for a repository without audit policies. */
 const hasPolicies = ({ files, reader }: Snapshot) =>
   memoize((analyzer: Analyzer) =>
     [...files.values()]

@@ -53,7 +53,7 @@ export function serveText({ uri, text }: SourceText, options: CheckOptions = {})
   return split(results)
 }
 
-/** All objects that a deployment builds. Those of other kinds are as they are applied. */
+/** All objects that a target builds. Those of other kinds are as they are applied. */
 export function serveBuilt(objects: readonly KubernetesObject[], options: CheckOptions): Served {
   const serve = createServer(options)
   return split(

@@ -1,7 +1,7 @@
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { isChart } from '../../workspace/charts/chart-deployment.ts'
+import { isChart } from '../../workspace/charts/chart-target.ts'
 import { chooseClusters } from '../../workspace/choice/clusters.ts'
 import { hasSubject } from '../../workspace/choice/query.ts'
 import { listSubjects } from '../../workspace/choice/subjects.ts'
@@ -14,7 +14,7 @@ export function* findConcernedCharts(
   snapshot: Snapshot,
   options: ExplainOptions,
 ): Task<string[]> {
-  const { charts } = yield* snapshot.deployments()
+  const { charts } = yield* snapshot.targets()
   if (requests.length === 0 || charts.length === 1) return [...new Set(charts.map(({ chart }) => chart.folder))]
   const byRequest = yield* mapTask(requests, function* (request) {
     const subjects = listSubjects(request)
@@ -23,7 +23,7 @@ export function* findConcernedCharts(
       { analyzer: findAnsweringAnalyzers(request).at(-1), subjects, request },
       options,
     )
-    const releases = clusters.flatMap(({ deployments }) => deployments.filter(isChart))
+    const releases = clusters.flatMap(({ targets }) => targets.filter(isChart))
     return releases.filter(release => subjects.some(subject => hasSubject(release, subject)))
   })
   return [...new Set(byRequest.flat().map(({ chart }) => chart.folder))]

@@ -2,7 +2,7 @@
 
 import { type ExplanationDraft, type Reason, type StepDraft, withRemarks } from '../../analyzers/explanation.ts'
 import { joinShortList } from '../../analyzers/quoting.ts'
-import { titleOfDeployment } from '../../api/answer-notes.ts'
+import { titleOfTarget } from '../../api/answer-notes.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { capitalize } from '../../base/wording.ts'
@@ -59,7 +59,7 @@ export function describeAlternatives<T>(
   const sentences = (most: number) =>
     Array.from(byWord, ([word, same]) => {
       const names = same.flatMap(namedValue => namedValue.names)
-      const place = names.length > most ? `${names.length} deployments` : joinShortList(names, 'and', titleOfDeployment)
+      const place = names.length > most ? `${names.length} targets` : joinShortList(names, 'and', titleOfTarget)
       return `${capitalize(word)} in ${place || 'the others'}`
     }).join('. ')
   if (byWord.size < 2) return undefined

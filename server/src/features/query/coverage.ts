@@ -66,7 +66,7 @@ export function computeCoverage(
     ],
     ...(templatedRules && { templatedRules }),
     ...(hasOtherPolicies && { hasOtherPolicies }),
-    deployments: [],
+    targets: [],
   }
 }
 

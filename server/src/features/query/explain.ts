@@ -1,8 +1,8 @@
 import type { StepDraft } from '../../analyzers/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
-import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions, Explanation, Explanations, TraceStep } from '../../api/explanation.ts'
 import type { ParsedRequest, Request } from '../../api/request.ts'
+import type { AnswerProvenance } from '../../api/target.ts'
 import type { Range } from '../../api/text.ts'
 import { shortenTree, type TreeShape } from '../../base/shorten.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
@@ -16,7 +16,7 @@ import { parseRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
 import { getRequestFiles } from '../../workspace/request-files.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { renewBudget, snapshotForDeployment } from '../../workspace/snapshot.ts'
+import { renewBudget, snapshotForTarget } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { markerSteps } from '../markers/links.ts'
 import { type AnswerOptions, answerRequest, type DeployedAnswer } from './answers.ts'
@@ -40,7 +40,7 @@ export function* explainRequest(
   settings: ExplainSettings = {},
 ): Task<Explanation[]> {
   const { locate = object => object, mostSteps } = settings
-  renewBudget(snapshotForDeployment(snapshot, settings))
+  renewBudget(snapshotForTarget(snapshot, settings))
   const answers = yield* answerRequest(request, snapshot, settings)
   const furtherSteps: FurtherSteps = (object, step) => markerSteps(object, step, request, snapshot)
   return yield* mapTask(answers, function* (answer) {
@@ -51,7 +51,7 @@ export function* explainRequest(
 /** A text, or an object from a caller who may have no types. */
 export function readRequestInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest {
   if (typeof input === 'string') {
-    const files = getRequestFiles(snapshotForDeployment(snapshot, options))
+    const files = getRequestFiles(snapshotForTarget(snapshot, options))
     return parseRequest(input, files, options.namespace, options.kubernetesVersion)
   }
   if (isRequest(input)) return { requests: [input] }
@@ -101,7 +101,7 @@ type FurtherSteps = (object: KubernetesObject, step: StepDraft) => TraceStep[]
 /** Turns an answer into its public form, in which objects and paths are replaced by files and ranges. */
 function toExplanation(
   answer: DeployedAnswer,
-  about: AboutDeployments,
+  about: AnswerProvenance,
   locate: Locate,
   furtherSteps: FurtherSteps,
 ): Explanation {

@@ -4,24 +4,21 @@ import { distinctBy } from '../../base/distinct-by.ts'
 import type { Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { remoteSourceOf } from '../../cluster/gap.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
-import { isEntryPoint, isSwitchedOn } from '../../workspace/deployment.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
 import { deployerKindOf } from '../../workspace/gitops/kinds.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Target } from '../../workspace/target.ts'
+import { isEntryPoint, isSwitchedOn } from '../../workspace/target.ts'
 
 /** What `whichrule download` has to get. The downloads can name further sources. */
-export function* findMissingSources(
-  snapshot: Snapshot,
-  { deployment: name }: ExplainOptions = {},
-): Task<RemoteSource[]> {
-  const { built, charts } = yield* snapshot.deployments()
+export function* findMissingSources(snapshot: Snapshot, { target: name }: ExplainOptions = {}): Task<RemoteSource[]> {
+  const { built, charts } = yield* snapshot.targets()
   const isAsked = ({ path }: { path: string }) => typeof name !== 'string' || snapshot.nameOf(path) === name
   const isWanted = name === undefined ? createAppliedTest(built) : () => true
   const sources = [
     ...built
       .filter(isAsked)
-      .flatMap(deployment => deployment.gaps.filter(gap => isWanted(gap, deployment)))
+      .flatMap(target => target.gaps.filter(gap => isWanted(gap, target)))
       .flatMap(gap => remoteSourceOf(gap) ?? []),
     ...charts.filter(isAsked).flatMap(({ chart }) => chart.missingSources),
   ]
@@ -29,8 +26,8 @@ export function* findMissingSources(
 }
 
 /** Tests whether a cluster can get a gap. If an entry point applies itself, no cluster gets the applications next to it. */
-export function createAppliedTest(deployments: readonly Deployment[]): (gap: Gap, deployment: Deployment) => boolean {
-  const hasCluster = deployments.some(deployment => deployment.isCluster && isSwitchedOn(deployment))
-  return ({ object }, deployment) =>
-    isSwitchedOn(deployment) && (!hasCluster || isEntryPoint(deployment) || !object || !deployerKindOf(object))
+export function createAppliedTest(targets: readonly Target[]): (gap: Gap, target: Target) => boolean {
+  const hasCluster = targets.some(target => target.isCluster && isSwitchedOn(target))
+  return ({ object }, target) =>
+    isSwitchedOn(target) && (!hasCluster || isEntryPoint(target) || !object || !deployerKindOf(object))
 }

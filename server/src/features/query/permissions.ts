@@ -2,7 +2,7 @@ import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import type { Subject } from '../../analyzers/reads.ts'
-import { withoutDeployments } from '../../api/answer-notes.ts'
+import { emptyProvenance } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Holders, HoldersResult, Permissions, Who } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
@@ -23,7 +23,7 @@ import { listSubjects } from '../../workspace/choice/subjects.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { snapshotForDeployment } from '../../workspace/snapshot.ts'
+import { snapshotForTarget } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { listDependsOn } from './conditional-answers.ts'
 import { readRequestInput } from './explain.ts'
@@ -33,7 +33,7 @@ type Settings = ExplainOptions & { locate?: Locate }
 
 /** What a user can do, with the lines that allow it. */
 export function* listPermissions(who: Who, snapshot: Snapshot, settings: Settings): Task<Permissions> {
-  const { user, doubt } = findMeantUser(who.user, snapshotForDeployment(snapshot, settings), settings.namespace)
+  const { user, doubt } = findMeantUser(who.user, snapshotForTarget(snapshot, settings), settings.namespace)
   const groups = groupsOfUser(user, who.groups)
   if (doubt)
     return {
@@ -42,7 +42,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
       permissions: [],
       byDefault: [],
       dependsOn: [`which account ${user} is`],
-      ...withoutDeployments(),
+      ...emptyProvenance(),
       notes: [doubt],
     }
   const { rows, ...rest } = yield* findWidestList(
@@ -82,7 +82,7 @@ export function listHoldersOfInput(
   const request = mainRequest(parsed)
   if (request) return runSync(listHolders(request, snapshot, options))
   const { problem } = 'problem' in parsed ? parsed : requestProblem(0, 'This is not a request to the API server.')
-  return { problem, holders: [], byDefault: [], dependsOn: [], ...withoutDeployments() }
+  return { problem, holders: [], byDefault: [], dependsOn: [], ...emptyProvenance() }
 }
 
 interface Row {
@@ -103,7 +103,7 @@ type AskList<R extends Row, Default> = (
   context: ExplainContext,
 ) => List<R, Default> | undefined
 
-/** The list of the deployment that allows the most, and what only its alternatives allow. */
+/** The list of the target that allows the most, and what only its alternatives allow. */
 function* findWidestList<R extends Row, Default>(
   snapshot: Snapshot,
   settings: Settings,
@@ -119,10 +119,10 @@ function* findWidestList<R extends Row, Default>(
   )
   const about = yield* answer.provenance()
   return {
-    rows: withDeployments(rows, answer.byName()).map(createRangeAdder(locate)),
+    rows: withTargets(rows, answer.byName()).map(createRangeAdder(locate)),
     byDefault,
     dependsOn: listDependsOn(answer.conditions, [
-      ...(answer.hasNoDeployment && snapshot.files.size > 0 ? [NOT_IN_FILES] : []),
+      ...(answer.hasNoTarget && snapshot.files.size > 0 ? [NOT_IN_FILES] : []),
       ...dependsOn,
     ]),
     ...about,
@@ -160,7 +160,7 @@ function createListQuestion<R extends Row, Default>(
 const serializeRow = ({ object, at, ...row }: Row): string => JSON.stringify(row)
 
 /** A row that some of the alternatives lack gets the names of the others. */
-function withDeployments<R extends Row>(rows: readonly R[], values: readonly NamedValue<{ rows: readonly R[] }>[]) {
+function withTargets<R extends Row>(rows: readonly R[], values: readonly NamedValue<{ rows: readonly R[] }>[]) {
   const lists = values.map(({ names, value }) => ({ names, meanings: new Set(value.rows.map(serializeRow)) }))
   return rows.map((row): R & { onlyIn?: string[] } => {
     const listsWithRow = lists.filter(({ meanings }) => meanings.has(serializeRow(row)))

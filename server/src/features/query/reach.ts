@@ -2,7 +2,7 @@ import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import type { ReachDraft } from '../../analyzers/reach.ts'
 import type { Subject } from '../../analyzers/reads.ts'
-import { withoutDeployments } from '../../api/answer-notes.ts'
+import { emptyProvenance } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -19,14 +19,14 @@ import type { Cluster } from '../../workspace/cluster.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { snapshotForDeployment } from '../../workspace/snapshot.ts'
+import { snapshotForTarget } from '../../workspace/snapshot.ts'
 import { formatPlace } from '../../yaml/path.ts'
 import { listDependsOn } from './conditional-answers.ts'
 import { parseScope, resolveReachScope } from './reach-scope.ts'
 
-/** The workloads of the deployments that are asked, which can be the scope. */
+/** The workloads of the targets that are asked, which can be the scope. */
 export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
-  const snapshot = snapshotForDeployment(given, options)
+  const snapshot = snapshotForTarget(given, options)
   const { clusters } = runSync(chooseClusters(snapshot, { analyzer: 'network-policy', subjects: [] }, options))
   const workloads = clusters.flatMap(
     cluster => cluster.read().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads,
@@ -82,7 +82,7 @@ function createClusterQuery(analyzer: Analyzer, subjects: readonly Subject[]): S
   }
 }
 
-/** Many deployments can declare a Namespace in the same way, so these do not count. */
+/** Many targets can declare a Namespace in the same way, so these do not count. */
 const collectNetworkObjects = ({ policies, manifests }: Cluster): ReadonlySet<KubernetesObject> =>
   new Set([...policies, ...manifests.workloads, ...manifests.services].map(({ object }) => object))
 
@@ -96,7 +96,7 @@ const EMPTY_REACH: Reach = {
   rules: [],
   assumes: [],
   dependsOn: [],
-  ...withoutDeployments(),
+  ...emptyProvenance(),
   leftOut: 0,
 }
 
@@ -114,7 +114,7 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
   return {
     ...reach,
     dependsOn: [],
-    ...withoutDeployments(),
+    ...emptyProvenance(),
     ends: reach.ends.map(end => {
       if (end.type === 'others') return end
       // If a literal begins with a spread, V8 gives each object a shape of its own, and lists read the ends a million times.

@@ -1,4 +1,4 @@
-/** Answers for which the files are not enough: no deployment is about the question, or an error shows what the cluster does. */
+/** Answers for which the files are not enough: no target is about the question, or an error shows what the cluster does. */
 
 import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
@@ -11,13 +11,13 @@ import type { Condition } from '../../workspace/answers/compare.ts'
 import { notesOnUnread } from '../../workspace/answers/provenance.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-/** What an answer without a deployment depends on. */
+/** What an answer without a target depends on. */
 export const NOT_IN_FILES = 'objects that are not in these files'
 
-type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'conditions' | 'hasNoDeployment'>
+type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'conditions' | 'hasNoTarget'>
 
 /**
- * Replaces an answer by "These files have nothing about…". `draft` is the answer of all deployments together. It only
+ * Replaces an answer by "These files have nothing about…". `draft` is the answer of all targets together. It only
  * tells about similar names.
  */
 export function withoutVerdict(
@@ -85,10 +85,10 @@ const EVIDENCE = {
  */
 export function withEvidence(draft: ExplanationDraft, answered: Answered, snapshot: Snapshot): ExplanationDraft {
   if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
-  const { gaps, conditions, hasNoDeployment } = answered
+  const { gaps, conditions, hasNoTarget } = answered
   const words = EVIDENCE[draft.kind]
-  // Without a deployment, a connection is only allowed because no file has a policy for it.
-  if (draft.outcome.allowed === true && (draft.kind === 'rbac' || !hasNoDeployment)) {
+  // Without a target, a connection is only allowed because no file has a policy for it.
+  if (draft.outcome.allowed === true && (draft.kind === 'rbac' || !hasNoTarget)) {
     const causes =
       gaps.length > 0
         ? [`The cause can be in ${formatShortList(reasonsOf(gaps), unquoted)}`]
@@ -98,7 +98,7 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
   }
   const notes = [
     ...conditions.map(formatUnchecked),
-    ...(hasNoDeployment ? [`These files have nothing about ${words.about}`, ...notesOnUnread(snapshot)] : []),
+    ...(hasNoTarget ? [`These files have nothing about ${words.about}`, ...notesOnUnread(snapshot)] : []),
   ]
   const reason = (): Reason => {
     if (draft.outcome.allowed === false) return withRemarks(draft.reason(), ...notes)

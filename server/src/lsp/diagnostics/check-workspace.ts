@@ -5,7 +5,7 @@ import {
   type WorkDoneProgressParams,
 } from 'vscode-languageserver'
 import { formatCount } from '../../base/wording.ts'
-import { listDeployments } from '../../features/query/deployments.ts'
+import { listTargets } from '../../features/query/targets.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import type { CheckWorkspaceResult } from '../protocol.ts'
 import { findGoFileDiagnostics } from '../questions/markers.ts'
@@ -36,7 +36,7 @@ export async function handleCheckWorkspace(
       ...countProblems([...manifestDiagnostics, ...goDiagnostics]),
       unread: files.flatMap(({ uri, unreadReason: reason }) => (reason === undefined ? [] : { uri, reason })),
       hasTooManyFiles: workspace.hasTooManyFiles(),
-      incomplete: await listIncompleteDeployments(session, groups, token),
+      incomplete: await listIncompleteTargets(session, groups, token),
     }
   } finally {
     progress.done()
@@ -95,10 +95,10 @@ function countProblems(diagnosticsPerFile: readonly Diagnostic[][]) {
 }
 
 /**
- * Lists the deployments that could only be built in part. The user has to know that their missing objects were not
+ * Lists the targets that could only be built in part. The user has to know that their missing objects were not
  * checked.
  */
-async function listIncompleteDeployments(
+async function listIncompleteTargets(
   { workspace, scopes }: Session,
   groups: readonly string[],
   token: CancellationToken,
@@ -107,10 +107,10 @@ async function listIncompleteDeployments(
   for (const group of groups) {
     const { options, settings } = await scopes.settingsFor(group)
     if (settings.enable === false) continue
-    const listing = listDeployments(await workspace.whenRead(group), options)
-    const deployments = await runCancellable(listing, () => token.isCancellationRequested)
-    if (!deployments) throw requestCancelledError()
-    for (const { name, gaps, source } of deployments) {
+    const listing = listTargets(await workspace.whenRead(group), options)
+    const targets = await runCancellable(listing, () => token.isCancellationRequested)
+    if (!targets) throw requestCancelledError()
+    for (const { name, gaps, source } of targets) {
       // The gaps of plain files are the files that were not read, which the result already lists.
       if (gaps.length > 0 && source !== 'files') incomplete.push({ name, gaps })
     }

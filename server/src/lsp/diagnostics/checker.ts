@@ -19,7 +19,7 @@ import { isConfigurationUri } from '../files/shared-uris.ts'
 import type { Workspace } from '../files/workspace.ts'
 import { findDocumentOfObject } from '../located-object.ts'
 import { cachePerDocument, type DocumentCache, type StandaloneDocument } from '../per-document.ts'
-import { type Selections, snapshotWithDeployment } from '../selection.ts'
+import { type Selections, snapshotWithTarget } from '../selection.ts'
 import { optionsWithApiServerVersion } from '../server-version.ts'
 import { documentsOfProblems, type Locate } from './place-diagnostic.ts'
 import { type DiagnosticWriter, moveRange, toDiagnostic } from './to-diagnostic.ts'
@@ -41,7 +41,7 @@ export interface FileContext {
   snapshot: Snapshot
   /** The related files are still being read. */
   isIncomplete: boolean
-  /** It stays the same value while the files belong to the same deployments. */
+  /** It stays the same value while the files belong to the same targets. */
   layout: unknown
   /** The previous version of the file, if it is known. */
   old?: FindOld | undefined
@@ -144,8 +144,8 @@ export function createFileContext(
   options: CheckOptions,
 ): FileContext {
   const { snapshot: workspaceSnapshot, isRead } = workspace.current(uri)
-  const snapshot = snapshotWithDeployment(selections.selectionFor(uri)?.choice, workspaceSnapshot, uri)
-  const { grouped } = runSync(snapshot.deployments())
+  const snapshot = snapshotWithTarget(selections.selectionFor(uri)?.choice, workspaceSnapshot, uri)
+  const { grouped } = runSync(snapshot.targets())
   const { layout } = runSync(grouped())
   return {
     options: optionsWithApiServerVersion(uri, snapshot, options),

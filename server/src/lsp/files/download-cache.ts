@@ -40,7 +40,7 @@ export function watchDownloadCache(downloads: Downloads | undefined): DownloadCa
   }
 
   /**
-   * Reopens the cache if it has changed. Each change builds all deployments again. So while another process downloads,
+   * Reopens the cache if it has changed. Each change builds all targets again. So while another process downloads,
    * this waits until two polls see the same state.
    */
   function poll(): void {

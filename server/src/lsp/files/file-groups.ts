@@ -1,7 +1,7 @@
 /** Files are related if they share a configuration file, or without one, a folder of the workspace. */
 
-import type { DeploymentDefinition } from '../../api/deployment.ts'
-import type { Deployment } from '../../config/deployments.ts'
+import type { TargetDefinition } from '../../api/target.ts'
+import type { Target } from '../../config/targets.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
@@ -24,7 +24,7 @@ export interface FileGroup {
     current: Pick<SnapshotSettings, 'kubernetesVersion' | 'findDownload'>,
     isIncluded: (uri: string) => boolean,
   ): Snapshot
-  /** The latest snapshot that has all files, and whose deployments are built. */
+  /** The latest snapshot that has all files, and whose targets are built. */
   lastBuilt?: Snapshot
 }
 
@@ -33,10 +33,10 @@ export interface FileGroup {
  * would be.
  */
 export function createFileGroup(configurationUri: string, configuration: ConfigurationFile | undefined): FileGroup {
-  const definitions = readDeploymentDefinitions(configuration).filter(({ context }) => context === undefined)
+  const definitions = readTargetDefinitions(configuration).filter(({ context }) => context === undefined)
   const settings = {
     root: resolvePath(configurationUri, '..'),
-    deployments: definitions.length > 0 ? definitions : undefined,
+    targets: definitions.length > 0 ? definitions : undefined,
   }
   const pendingChanges = new Map<string, SourceFile | undefined>()
   let snapshot = createSnapshot([], settings)
@@ -70,23 +70,18 @@ export function createFileGroup(configurationUri: string, configuration: Configu
   }
 }
 
-/** The deployments of a configuration, with URIs in place of paths. */
-export function readDeploymentDefinitions(
-  configuration: ConfigurationFile | undefined,
-): (DeploymentDefinition & Deployment)[] {
+/** The targets of a configuration, with URIs in place of paths. */
+export function readTargetDefinitions(configuration: ConfigurationFile | undefined): (TargetDefinition & Target)[] {
   if (!configuration) return []
   const toUri = (path: string) => uriNextTo(configuration.uri, path)
-  return Object.entries(configuration.config.deployments ?? {}).map(([name, deployment]) => ({
+  return Object.entries(configuration.config.targets ?? {}).map(([name, target]) => ({
     name,
-    ...mapDeploymentPaths(deployment, toUri),
+    ...mapTargetPaths(target, toUri),
   }))
 }
 
 /** Returns a copy of a definition in which `mapPath` has converted the paths in "kustomize", "helm" and "values". */
-export function mapDeploymentPaths<T extends DeploymentDefinition>(
-  definition: T,
-  mapPath: (path: string) => string,
-): T {
+export function mapTargetPaths<T extends TargetDefinition>(definition: T, mapPath: (path: string) => string): T {
   const { kustomize, helm, values } = definition
   return {
     ...definition,

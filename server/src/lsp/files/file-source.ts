@@ -55,7 +55,7 @@ export interface ListedFiles {
 
 /** What names a file. Its content is then kept whatever its name is. */
 export interface FileUse {
-  /** A deployment names it as Helm values. */
+  /** A target names it as Helm values. */
   isValues?: boolean
   /** A kustomization names it as a resource or a patch. */
   isForKustomize?: boolean

@@ -116,7 +116,7 @@ export function createFileStore(
   const isNeeded = (uri: string): boolean => !isIgnored(uri) || !isIgnored(files.charts.chartFileOf(uri) ?? uri)
   /**
    * Whether a file is kept in `groupOf(uri)`. A downloaded file can be open, and the cache can be inside a folder.
-   * Still, such a file only counts through the deployments that name it.
+   * Still, such a file only counts through the targets that name it.
    */
   const belongsInGroup = (uri: string): boolean => !isDownloaded(uri) && isNeeded(uri)
 
@@ -215,7 +215,7 @@ export function createFileStore(
     const previous = fileAt(uri)
     hasRoles ||= mayHaveRole(file?.text() ?? '')
     if (documents.get(uri)) {
-      // The editor's text wins over the saved one. If the open file was left out so far, a chart or a deployment may
+      // The editor's text wins over the saved one. If the open file was left out so far, a chart or a target may
       // need it now, so the next `sync` adds it.
       if (!previous) syncedRevisions.delete(uri)
       return false

@@ -15,15 +15,15 @@ import { createFileStore, type FileStore } from './file-store.ts'
 export interface Workspace {
   /** Returns the related files without waiting. They are incomplete until `isRead` is true. */
   current(uri: string): { snapshot: Snapshot; isRead: boolean }
-  /** Returns the related files after all of them were read, and their deployments were built. */
+  /** Returns the related files after all of them were read, and their targets were built. */
   whenRead(uri: string): Promise<Snapshot>
   /**
-   * Builds the changed deployments in steps, so that code that cannot pause finds them ready. Nothing is built while the
+   * Builds the changed targets in steps, so that code that cannot pause finds them ready. Nothing is built while the
    * user types. Returns false if `isStale` stopped it.
    */
   whenBuilt(uri: string, isStale: () => boolean): Promise<boolean>
   /**
-   * Builds the deployments if that is quick and no one is typing, for requests that must not wait. Otherwise it returns
+   * Builds the targets if that is quick and no one is typing, for requests that must not wait. Otherwise it returns
    * false, and the caller can use `lastBuilt`.
    */
   tryBuild(uri: string): Promise<boolean>
@@ -85,7 +85,7 @@ interface Reading {
 }
 
 /**
- * Creates the workspace, which reads the folders' files in the background and builds their deployments on demand. It
+ * Creates the workspace, which reads the folders' files in the background and builds their targets on demand. It
  * has no folders until the first `restart`.
  */
 export function watchWorkspace({ host, list, documents, progress, downloadCache }: WorkspaceSource): Workspace {
@@ -130,11 +130,11 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     return store.groupOf(uri).snapshot({ kubernetesVersion, findDownload: downloadCache.findDownload() }, isIncluded)
   }
 
-  /** Builds the deployments of a file's group. Files can be edited during each pause, so it repeats until none was. */
+  /** Builds the targets of a file's group. Files can be edited during each pause, so it repeats until none was. */
   function* build(uri: string): Task<true> {
     for (;;) {
       const snapshot = takeSnapshot(uri)
-      const { grouped } = yield* snapshot.deployments()
+      const { grouped } = yield* snapshot.targets()
       yield* grouped()
       // After the first build, all objects are parsed here, with pauses. Otherwise the first hover would have to parse
       // them.
@@ -149,7 +149,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
   async function buildUntilKey(uri: string, isStale: () => boolean): Promise<boolean> {
     const mustStop = () => typing.isActive() || isStale()
     if (typing.isActive()) return false
-    return (await progress.showSharedWork('Building deployments', runCancellable(build(uri), mustStop))) ?? false
+    return (await progress.showSharedWork('Building targets', runCancellable(build(uri), mustStop))) ?? false
   }
 
   async function whenBuilt(uri: string, isStale = () => false): Promise<boolean> {

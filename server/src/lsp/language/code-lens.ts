@@ -10,13 +10,13 @@ import {
   summarizeRenderedPolicy,
 } from '../../features/editor/code-lens.ts'
 import { findPolicyAt } from '../../features/editor/object-at.ts'
-import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
+import type { OpenTarget } from '../../workspace/choice/open-target.ts'
 import { documentAt } from '../../yaml/position.ts'
 import type { Converter } from '../convert.ts'
 import { moveRange } from '../diagnostics/to-diagnostic.ts'
 import { isObject, readRangeParam } from '../params.ts'
 import { cachePerDocumentSettings, type PerDocument } from '../per-document.ts'
-import { deploymentWithOtherNames, openChartDeployment } from '../query-context.ts'
+import { openChartTarget, targetWithOtherNames } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 import { createChangeLenses } from './change-lens.ts'
 
@@ -93,12 +93,12 @@ function* summarizePolicyAt(text: OpenText, position: Position): Task<string | u
   if (!policy) return undefined
   const options = { ...features, operations: scope.settings.operations }
   const refersToObjects = policy.analyzer.relations && !policy.object.embedding
-  const deployed = refersToObjects ? yield* findDeploymentForLens(text) : undefined
+  const deployed = refersToObjects ? yield* findTargetForLens(text) : undefined
   const streamDocument = documentAt(stream, position)
   if (deployed && streamDocument) return summarizeRenderedPolicy(streamDocument, position, { ...options, deployed })
   return summarizePolicy(policy, options)
 }
 
-function* findDeploymentForLens(text: OpenText): Task<OpenDeployment | undefined> {
-  return (yield* openChartDeployment(text)) ?? (yield* deploymentWithOtherNames(text))
+function* findTargetForLens(text: OpenText): Task<OpenTarget | undefined> {
+  return (yield* openChartTarget(text)) ?? (yield* targetWithOtherNames(text))
 }

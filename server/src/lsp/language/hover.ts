@@ -3,7 +3,7 @@ import type { Task } from '../../base/task.ts'
 import { hoverAt } from '../../features/editor/hover.ts'
 import { imageHoverAt } from '../../features/editor/image-hover.ts'
 import { readPositionParam } from '../params.ts'
-import { openChartDeployment } from '../query-context.ts'
+import { openChartTarget } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 
 export function* handleHover(text: OpenText, params: unknown): Task<Hover | null> {
@@ -11,7 +11,7 @@ export function* handleHover(text: OpenText, params: unknown): Task<Hover | null
   const { converter, client } = session
   const position = converter.position(stream, readPositionParam(params))
   const hoverInfo =
-    hoverAt(uri, stream, position, { ...features, deployed: yield* openChartDeployment(text) }) ??
+    hoverAt(uri, stream, position, { ...features, deployed: yield* openChartTarget(text) }) ??
     (yield* imageHoverAt(uri, stream, position, features))
   if (!hoverInfo) return null
   const kind = client.markdownHover ? MarkupKind.Markdown : MarkupKind.PlainText

@@ -2,7 +2,7 @@ import type { InlayHint } from 'vscode-languageserver'
 import type { Task } from '../../base/task.ts'
 import { findInlayHints } from '../../features/editor/inlay-hints.ts'
 import { readRangeParam } from '../params.ts'
-import { openChartDeployment } from '../query-context.ts'
+import { openChartTarget } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 
 /** Answers textDocument/inlayHint with the hints in a range. There are none if the setting inlayHints is false. */
@@ -11,7 +11,7 @@ export function* handleInlayHints(text: OpenText, params: unknown): Task<InlayHi
   const { converter } = session
   const range = converter.range(stream, readRangeParam(params))
   if (scope.settings.inlayHints === false) return []
-  const deployed = yield* openChartDeployment(text)
+  const deployed = yield* openChartTarget(text)
   const hints = yield* findInlayHints(uri, stream, range, { ...features, deployed })
   return hints.map(({ position, label, tooltip }) => ({
     position: converter.toClientPosition(stream, position),

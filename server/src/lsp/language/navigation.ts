@@ -17,14 +17,14 @@ import { markerLinksAtPosition } from '../../features/markers/links.ts'
 import { findAnsweringPlaces } from '../../features/query/comments/definition.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
+import type { OpenTarget } from '../../workspace/choice/open-target.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { documentAtLine } from '../convert.ts'
 import { createFileContext } from '../diagnostics/checker.ts'
 import { relocateObject } from '../located-object.ts'
 import { readPositionParam, readTextParam } from '../params.ts'
-import { openChartDeployment } from '../query-context.ts'
+import { openChartTarget } from '../query-context.ts'
 import { createResponseError } from '../requests.ts'
 import type { OpenText } from '../session.ts'
 
@@ -38,7 +38,7 @@ interface Cursor {
   /** The position in the lines of `streamDocument`. */
   position: Position
   /** It is only set in the files of a chart. */
-  deployed: OpenDeployment | undefined
+  deployed: OpenTarget | undefined
   navigation: Navigation | undefined
 }
 
@@ -60,7 +60,7 @@ function* readCursor(text: OpenText, params: unknown): Task<Cursor> {
   const filePosition = text.session.converter.position(stream, readPositionParam(params))
   const streamDocument = documentAtLine(stream, filePosition.line)
   const position = { line: filePosition.line - (streamDocument?.line ?? 0), character: filePosition.character }
-  const deployed = yield* openChartDeployment(text)
+  const deployed = yield* openChartTarget(text)
   const navigation = streamDocument && navigationAt(snapshot, streamDocument.document, position, deployed)
   return { text, snapshot, filePosition, streamDocument, position, deployed, navigation }
 }

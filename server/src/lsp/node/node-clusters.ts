@@ -1,5 +1,5 @@
-import { listKubectlContexts, readCluster } from '../../node/deployments/cluster.ts'
-import { RenderError } from '../../node/deployments/run-tool.ts'
+import { listKubectlContexts, readCluster } from '../../node/targets/cluster.ts'
+import { RenderError } from '../../node/targets/run-tool.ts'
 import type { Clusters } from '../environment.ts'
 
 /** The clusters that kubectl can read on this machine. */

@@ -13,7 +13,7 @@ import { isWalkthroughUri } from '../files/shared-uris.ts'
 import { relocateObject } from '../located-object.ts'
 import type { DiffResult } from '../protocol.ts'
 import { requestCancelledError } from '../requests.ts'
-import { deploymentOptionForFiles } from '../selection.ts'
+import { targetOptionForFiles } from '../selection.ts'
 import type { Session } from '../session.ts'
 import { runCancellable } from '../turn.ts'
 
@@ -71,15 +71,15 @@ export async function diffOfFileGroup(session: Session, group: string): Promise<
   return session.memo(createDiffCache).reuse(group, [after, baselines.contents(), options, choice], () =>
     onceTask(function* () {
       const snapshots = { before: getBaselineSnapshot(session, group, after), after }
-      const deployment = deploymentOptionForFiles(choice, after)
+      const target = targetOptionForFiles(choice, after)
       const locate = mapVersions<Locate>(version => object => relocateObject(object, snapshots[version], converter))
-      const diff = yield* diffSnapshots(snapshots, { ...options, deployment, locate })
-      return deployment === undefined ? diff : { ...diff, notes: [ONLY_SELECTED, ...diff.notes] }
+      const diff = yield* diffSnapshots(snapshots, { ...options, target, locate })
+      return target === undefined ? diff : { ...diff, notes: [ONLY_SELECTED, ...diff.notes] }
     }),
   )
 }
 
-const ONLY_SELECTED = 'Only the selected deployment is compared.'
+const ONLY_SELECTED = 'Only the selected target is compared.'
 
 /**
  * Returns the group's files as they are in the baseline. The snapshot is reused between edits, so that it is not

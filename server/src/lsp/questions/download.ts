@@ -4,19 +4,19 @@ import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { findMissingSources } from '../../features/query/missing-sources.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
-import { snapshotForDeployment } from '../../workspace/snapshot.ts'
+import { snapshotForTarget } from '../../workspace/snapshot.ts'
 import type { Downloads } from '../environment.ts'
 import { readOptionalTextsParam } from '../params.ts'
 import type { DownloadParams, DownloadResult, MissingSource } from '../protocol.ts'
 import { createResponseError, requestCancelledError } from '../requests.ts'
-import { deploymentOptionForFiles } from '../selection.ts'
+import { targetOptionForFiles } from '../selection.ts'
 import type { Session } from '../session.ts'
 import { runCancellable } from '../turn.ts'
 
 /** Answers whichrule/missingSources for the whole workspace. */
 export async function handleMissingSources(session: Session, token: CancellationToken): Promise<MissingSource[]> {
   const downloads = requireDownloads(session)
-  // With the function that answers use, the deployments are not built again.
+  // With the function that answers use, the targets are not built again.
   const findDownload = session.downloadCache.findDownload() ?? downloads.open()
   const sources = await findMissingInWorkspace(session, findDownload, token)
   if (token.isCancellationRequested) throw requestCancelledError()
@@ -71,7 +71,7 @@ async function findMissingInWorkspace(
 }
 
 /**
- * Lists the remote sources that a group still has to download, with and without the selected deployment. The values
+ * Lists the remote sources that a group still has to download, with and without the selected target. The values
  * that the user has selected for a chart can need further charts.
  */
 async function findMissingInGroup(
@@ -83,10 +83,10 @@ async function findMissingInGroup(
   const { options } = await scopes.settingsFor(group)
   const current = await workspace.whenRead(group)
   const { choice } = selections.selectionFor(group) ?? {}
-  const deployment = deploymentOptionForFiles(choice, current)
+  const target = targetOptionForFiles(choice, current)
   const snapshot = current.withDownloads(findDownload)
   const missing: RemoteSource[] = []
-  for (const variant of new Set([snapshot, snapshotForDeployment(snapshot, { deployment })])) {
+  for (const variant of new Set([snapshot, snapshotForTarget(snapshot, { target })])) {
     const sources = await runCancellable(findMissingSources(variant, options), () => token.isCancellationRequested)
     missing.push(...(sources ?? []))
   }

@@ -13,7 +13,7 @@ import { summarizeCommand } from '../../features/query/overall.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
 import { parseRequest } from '../../request/parse-request.ts'
-import { deploymentWithNames, type OpenDeployment } from '../../workspace/choice/open-deployment.ts'
+import { type OpenTarget, targetWithNames } from '../../workspace/choice/open-target.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { getOpenRequestFiles } from '../../workspace/request-files.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -71,7 +71,7 @@ function* answerExplain(
   const followUps = main
     ? [
         ...suggestFollowUps(text, main, snapshot, options),
-        ...suggestSwitches(main.explanations, snapshot, options.deployment),
+        ...suggestSwitches(main.explanations, snapshot, options.target),
       ]
     : []
   return {
@@ -113,10 +113,10 @@ function* listExampleRequests(
   const documents = selectRequestedDocuments(stream, params)
   const fileObjects = listRequestedObjects(uri, documents, params)
   const standaloneObjects = fileObjects.filter(isStandalone)
-  // If no object depends on others, the deployment is not needed.
+  // If no object depends on others, the target is not needed.
   if (standaloneObjects.length > 0 && standaloneObjects.length === fileObjects.length)
     return yield* requestExamplesTask(standaloneObjects, { ...options, snapshot })
-  const deployed = yield* deploymentWithNames(snapshot, options)
+  const deployed = yield* targetWithNames(snapshot, options)
   const deployedPolicies = canDifferWhenDeployed(uri, snapshot, deployed)
     ? findDeployedPolicies(deployed, documents, policy => canReplaceFileObjects(policy, fileObjects, params))
     : []
@@ -127,18 +127,18 @@ function* listExampleRequests(
 }
 
 /**
- * Whether the deployed objects can differ from the file's text. They cannot if the file and all chosen deployments are
+ * Whether the deployed objects can differ from the file's text. They cannot if the file and all chosen targets are
  * plain files, without kustomize or Helm.
  */
-const canDifferWhenDeployed = (uri: string, snapshot: Snapshot, deployed: OpenDeployment): boolean =>
+const canDifferWhenDeployed = (uri: string, snapshot: Snapshot, deployed: OpenTarget): boolean =>
   !snapshot.project().isPlain(resolvePath(uri)) || deployed.chosen.some(({ source }) => source !== 'files')
 
 /**
  * Returns the deployed policies that come from these documents and that `isWanted` accepts. If there are none, it
- * returns all of the deployment's policies that `isWanted` accepts.
+ * returns all of the target's policies that `isWanted` accepts.
  */
 function findDeployedPolicies(
-  deployed: OpenDeployment,
+  deployed: OpenTarget,
   documents: readonly StreamDocument[],
   isWanted: (policy: SupportedObject) => boolean,
 ): SupportedObject[] {

@@ -10,7 +10,7 @@ import { formatVerbAndTarget } from '../../request/format-request.ts'
 import { ANY_NAMESPACE, normalizeRequest } from '../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
-import { deploymentWithNames } from '../../workspace/choice/open-deployment.ts'
+import { targetWithNames } from '../../workspace/choice/open-target.ts'
 import { getOpenRequestFiles } from '../../workspace/request-files.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { relocateObject } from '../located-object.ts'
@@ -98,7 +98,7 @@ function parseAccessQuestion(question: string, parse: (line: string) => ParsedRe
 export const handleSubjects = async (text: OpenText) => listSubjects(await awaitQueryContext(text))
 
 function* listSubjects({ snapshot, options }: QueryContext): Task<SubjectsResult> {
-  const deployed = yield* deploymentWithNames(snapshot, options)
+  const deployed = yield* targetWithNames(snapshot, options)
   const listSubjectsOfKind = (kind: 'User' | 'Group') =>
     [...new Set(listRequestNames(snapshot, kind, { deployed }))].sort().map(name => {
       const account = kind === 'User' && parseServiceAccountUser(name)

@@ -1,7 +1,7 @@
 import type { Task } from '../../base/task.ts'
 import { type Questions, questionsAt } from '../../features/editor/questions/at-position.ts'
 import { completeRequest } from '../../features/editor/questions/complete-request.ts'
-import { deploymentWithNames, openDeployment } from '../../workspace/choice/open-deployment.ts'
+import { openTarget, targetWithNames } from '../../workspace/choice/open-target.ts'
 import { readOptionalTextParam, readPositionParam, readTextParam } from '../params.ts'
 import { awaitQueryContext, currentQueryContext, type QueryContext } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
@@ -19,7 +19,7 @@ function* listQuestions(
   params: unknown,
 ): Task<Questions> {
   const position = session.converter.position(stream, readPositionParam(params))
-  const deployed = yield* openDeployment(snapshot, options)
+  const deployed = yield* openTarget(snapshot, options)
   return questionsAt(uri, stream, position, { ...options, deployed, findKustomizeUse: snapshot.findKustomizeUse })
 }
 
@@ -28,7 +28,7 @@ export const handleRequestCompletions = async (text: OpenText, params: unknown):
   listRequestCompletions(await awaitQueryContext(text), params)
 
 function* listRequestCompletions({ snapshot, options }: QueryContext, params: unknown): Task<string[]> {
-  const deployed = yield* deploymentWithNames(snapshot, options)
+  const deployed = yield* targetWithNames(snapshot, options)
   return completeRequest(
     readTextParam(params, 'request'),
     snapshot,

@@ -6,7 +6,7 @@ import {
   formatWorkloadAddress,
 } from '../../features/editor/workload-at-position.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
-import { deploymentWithNames, type OpenDeployment } from '../../workspace/choice/open-deployment.ts'
+import { type OpenTarget, targetWithNames } from '../../workspace/choice/open-target.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { documentAt } from '../../yaml/position.ts'
 import { isObject, readPositionParam } from '../params.ts'
@@ -23,7 +23,7 @@ export const handleWorkloads = async (text: OpenText, params: unknown): Promise<
  * namespace at the cursor, if they are in these lists.
  */
 function* listWorkloads({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<WorkloadsResult> {
-  const deployed = yield* deploymentWithNames(snapshot, options)
+  const deployed = yield* targetWithNames(snapshot, options)
   const workloads = deployed.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
   // Only real names are offered. FILES_NAMESPACE is the substitute for a namespace that the files do not name.
   const namespaces = [...new Set(workloads.map(({ namespace }) => namespace))]
@@ -46,7 +46,7 @@ function* listWorkloads({ snapshot, options }: QueryContext, text: OpenText, par
  * Returns the object at `params.position`, if the client has sent one. The deployed object comes first, because a chart
  * or an overlay can change the name and namespace that the text has.
  */
-function findObjectAtCursor({ session, uri, stream }: OpenText, deployed: OpenDeployment, params: unknown) {
+function findObjectAtCursor({ session, uri, stream }: OpenText, deployed: OpenTarget, params: unknown) {
   if (!isObject(params) || !params.position) return undefined
   const position = session.converter.position(stream, readPositionParam(params))
   const streamDocument = documentAt(stream, position)

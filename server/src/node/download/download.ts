@@ -9,8 +9,8 @@ import { hideCredentials } from '../../base/hide-credentials.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
 import { formatCount, truncate } from '../../base/wording.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
-import { type Isolation, MissingToolError, RenderError } from '../deployments/run-tool.ts'
 import { runUninterrupted } from '../files/uninterrupted.ts'
+import { type Isolation, MissingToolError, RenderError } from '../targets/run-tool.ts'
 import { createDownloadBudget, type DownloadBudget, OverBudgetError } from './budget.ts'
 import { openDownloadCache, type ToUri } from './cache.ts'
 import { downloadChart } from './chart.ts'
@@ -23,7 +23,7 @@ export interface DownloadOptions {
   /** The cache. */
   folder: string
   toUri?: ToUri
-  /** The sources that the deployments lack. It is called once per round, each time with a new function. */
+  /** The sources that the targets lack. It is called once per round, each time with a new function. */
   findMissing(findDownload: FindDownload): Promise<readonly RemoteSource[]>
   /** Gets the sources again for which the server may have something newer. If that fails, the old entry stays. */
   update?: boolean

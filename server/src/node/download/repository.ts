@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import type { RemoteRepository } from '../../api/download.ts'
-import { type Isolation, RenderError, runToolIsolated } from '../deployments/run-tool.ts'
+import { type Isolation, RenderError, runToolIsolated } from '../targets/run-tool.ts'
 import { GIT_ENVIRONMENT } from './git-environment.ts'
 import { parseTreeListing, selectFilesForBuilds, selectLinks, type TreeFile } from './repository-files.ts'
 import { resolveLinks } from './repository-links.ts'

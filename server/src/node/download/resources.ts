@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { RemoteResources } from '../../api/download.ts'
-import { type Isolation, runToolIsolated } from '../deployments/run-tool.ts'
+import { type Isolation, runToolIsolated } from '../targets/run-tool.ts'
 import { RESOURCES_FILE } from './cache.ts'
 import { GIT_ENVIRONMENT } from './git-environment.ts'
 import type { EntryFiles } from './store.ts'

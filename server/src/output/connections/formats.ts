@@ -1,4 +1,4 @@
-import { formatDeploymentLines, formatFileLine } from '../../api/answer-notes.ts'
+import { formatFileLine, formatTargetLines } from '../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listFirstTexts } from '../../base/wording.ts'
@@ -42,8 +42,8 @@ export const formatReach = (
 /** For a terminal: an overview of several workloads, or the connections of a single one with their rules. */
 function reachText(reach: Reach, dim: Dim, nameObject?: NameObject): string {
   const parts = reach.inScope > 1 ? formatOverview(buildOverview(reach)) : formatWorkload(reach, nameObject)
-  const deploymentLines = formatDeploymentLines(reach)
-  const notes = [...reachListNotes(reach).filter(note => !deploymentLines.includes(note)), ...deploymentLines.map(dim)]
+  const targetLines = formatTargetLines(reach)
+  const notes = [...reachListNotes(reach).filter(note => !targetLines.includes(note)), ...targetLines.map(dim)]
   return [...parts, ...(notes.length > 0 ? [`${notes.join('\n')}\n`] : [])].join('\n')
 }
 

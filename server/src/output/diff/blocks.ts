@@ -8,7 +8,7 @@ export interface Block {
   titles: string[]
   /** Missing for a gap that no object causes. */
   location: DiffLocation | undefined
-  deployments: string[]
+  targets: string[]
   lines: Line[]
 }
 
@@ -17,22 +17,22 @@ export interface DraftBlock extends Omit<Block, 'lines'> {
   isAboutConnections?: true
 }
 
-/** One block for each title at each cause in each deployment. */
+/** One block for each title at each cause in each target. */
 export function draftDiffBlocks<Item extends { entry: DiffEntry; title: string }>(
   items: readonly Item[],
   linesOf: (items: readonly Item[]) => DraftLine[],
 ): DraftBlock[] {
-  const groups = groupBy(items, ({ entry, title }) => JSON.stringify([entry.deployment, entry.location, title]))
+  const groups = groupBy(items, ({ entry, title }) => JSON.stringify([entry.target, entry.location, title]))
   return Array.from(groups.values(), group => {
     const [{ entry, title }] = group as [Item]
-    return { titles: [title], location: entry.location, deployments: [entry.deployment], lines: linesOf(group) }
+    return { titles: [title], location: entry.location, targets: [entry.target], lines: linesOf(group) }
   })
 }
 
 export const joinDiffBlocks = (blocks: readonly DraftBlock[], lines: DraftLine[]): DraftBlock => ({
   titles: distinct(blocks.flatMap(({ titles }) => titles)),
   location: blocks[0]?.location,
-  deployments: distinct(blocks.flatMap(({ deployments }) => deployments)),
+  targets: distinct(blocks.flatMap(({ targets }) => targets)),
   lines,
 })
 

@@ -46,7 +46,7 @@ function notComparedBlocks(items: readonly NotCompared[]): DraftBlock[] {
   return Array.from(byPlace.values(), alike => ({
     titles: ['Changed, but not compared'],
     location: alike[0]?.location,
-    deployments: distinct(alike.map(({ deployment }) => deployment)),
+    targets: distinct(alike.map(({ target }) => target)),
     lines: distinct(alike.map(({ reason }) => reason)).map(text => ({ sign: '?', text })),
   }))
 }
@@ -64,7 +64,7 @@ export function listDiffNotes({ notes, assumptions, notCompared }: Diff, baselin
 
 export const formatDownloadCommand = (baseline = 'git:HEAD'): string => `whichrule download --baseline ${baseline}`
 
-/** "2 changes". Equal changes of several deployments count once. */
+/** "2 changes". Equal changes of several targets count once. */
 export const countNotCompared = (items: readonly NotCompared[]): string =>
   countInWords(distinct(items.map(({ reason }) => reason)).length, 'change')
 
@@ -87,11 +87,11 @@ export const filterDiff = (diff: Diff, passes: (entry: DiffEntry) => boolean): D
 
 /**
  * "+2 permissions for shop/web, 1 dangerous". A permission is one verb on one resource, and a connection is one line. Equal
- * changes of several deployments count once. `optInCount` is the number of opt-in features whose entries were taken out of the diff.
+ * changes of several targets count once. `optInCount` is the number of opt-in features whose entries were taken out of the diff.
  */
 export function formatDiffTotals(given: Diff, optInCount = 0): string {
   const seen = new Set<string>()
-  const diff = filterDiff(given, ({ deployment, location, relatedLocations, ...rest }) => {
+  const diff = filterDiff(given, ({ target, location, relatedLocations, ...rest }) => {
     const key = JSON.stringify([rest, location.uri])
     return !seen.has(key) && seen.add(key).size > 0
   })

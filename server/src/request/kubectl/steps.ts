@@ -135,6 +135,7 @@ function requestNamespace(how: readonly string[], about: LineObject | undefined,
 
 /** The namespace of a request for one Namespace is its own name, but a list or watch of it has none. */
 function namespaceFor(namedTarget: NamedTarget, verb: string, name: string, namespace: string): string {
-  if (namedTarget.apiGroup === '' && namedTarget.resource === 'namespaces') return verb === 'list' || verb === 'watch' ? '' : name
+  if (namedTarget.apiGroup === '' && namedTarget.resource === 'namespaces')
+    return verb === 'list' || verb === 'watch' ? '' : name
   return namedTarget.namespaced ? namespace : ''
 }

@@ -1,17 +1,17 @@
-/** Names the deployments in which the clusters of a question differ. */
+/** Names the targets in which the clusters of a question differ. */
 
 import type { Subject } from '../../analyzers/reads.ts'
 import { isNamedSubject } from '../../analyzers/reads.ts'
-import { titleOfDeployment } from '../../api/answer-notes.ts'
+import { titleOfTarget } from '../../api/answer-notes.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
-import { isChart } from '../charts/chart-deployment.ts'
+import { isChart } from '../charts/chart-target.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import { deploymentsContaining } from '../choice/subjects.ts'
-import type { Deployment } from '../deployment.ts'
+import { targetsContaining } from '../choice/subjects.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
+import type { Target } from '../target.ts'
 import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
 
 const objectsByDocument = memoizeByObject(({ sources }: ChosenCluster) => groupBy(sources.keys(), ({ outer }) => outer))
@@ -29,7 +29,7 @@ export const findOriginObjects = (objects: readonly KubernetesObject[], cluster:
     }),
   )
 
-/** The paths of the deployments or optional parts that have these objects. */
+/** The paths of the targets or optional parts that have these objects. */
 export const findSourcePaths = (objects: readonly KubernetesObject[], cluster: ChosenCluster): string[] =>
   findOriginObjects(objects, cluster).flatMap(origin => cluster.sources.get(origin) ?? [])
 
@@ -40,8 +40,8 @@ export function describeDifference(
   otherCluster: ChosenCluster,
   deciding: readonly KubernetesObject[],
 ): Condition {
-  const otherReleases = otherCluster.deployments.filter(isChart)
-  const release = cluster.deployments
+  const otherReleases = otherCluster.targets.filter(isChart)
+  const release = cluster.targets
     .filter(isChart)
     .find(chart => otherReleases.some(({ path, release: name }) => path === chart.path && name !== chart.release))
   if (release) {
@@ -51,7 +51,7 @@ export function describeDifference(
   const onlyIn = (a: ChosenCluster, b: ChosenCluster) => [...a.sources].filter(([object]) => !b.sources.has(object))
   const [more, fewer] = [onlyIn(cluster, otherCluster), onlyIn(otherCluster, cluster)]
   const decisive = findOriginObjects(deciding, cluster).find(object => !otherCluster.sources.has(object))
-  const title = titleOfDeployment(
+  const title = titleOfTarget(
     snapshot.nameOf((decisive && cluster.sources.get(decisive)) ?? [...more, ...fewer][0]?.[1] ?? ''),
   )
   return { reason: `whether ${title} is applied`, holdsIf: `${title} is ${more.length > 0 ? '' : 'not '}applied` }
@@ -60,12 +60,12 @@ export function describeDifference(
 export interface NamedValue<T> {
   value: T
   isDefinite: boolean
-  /** Empty for the deployments that lack what decides in the others. */
+  /** Empty for the targets that lack what decides in the others. */
   names: string[]
 }
 
-/** The different values, each with the deployments that lead to it. */
-export function groupValuesByDeployment<T>(
+/** The different values, each with the targets that lead to it. */
+export function groupValuesByTarget<T>(
   snapshot: Snapshot,
   asked: readonly ChosenCluster[],
   { byCluster, alternatives }: ComparedAnswer<T>,
@@ -74,35 +74,35 @@ export function groupValuesByDeployment<T>(
   if (alternatives.length === 0) return []
   const values: NamedValue<T>[] = []
   const occurrences = groupBy(
-    asked.flatMap(({ deployments }) => deployments),
-    deployment => deployment,
+    asked.flatMap(({ targets }) => targets),
+    target => target,
   )
   for (const [i, { value, conditions }] of byCluster.entries()) {
     const cluster = asked[i] as ChosenCluster
-    const distinctive = cluster.deployments.filter(deployment => occurrences.get(deployment)?.length !== asked.length)
-    const telling = findTellingDeployments(distinctive, findSourcePaths(decidingObjects(value), cluster), subjects)
+    const distinctive = cluster.targets.filter(target => occurrences.get(target)?.length !== asked.length)
+    const telling = findTellingTargets(distinctive, findSourcePaths(decidingObjects(value), cluster), subjects)
     const isDefinite = conditions.length === 0
     const same = values.find(known => known.isDefinite === isDefinite && isSame(known.value, value))
     const names = [...new Set([...(same?.names ?? []), ...telling.map(({ path }) => snapshot.nameOf(path))])]
     if (same) same.names = names
     else values.push({ value, isDefinite, names })
   }
-  // With independent choices, one deployment can be a part of different results. Names would then mislead.
+  // With independent choices, one target can be a part of different results. Names would then mislead.
   const allNames = values.flatMap(({ names }) => names)
   const isClear =
     new Set(allNames).size === allNames.length && values.filter(({ names }) => names.length === 0).length < 2
   return isClear ? values.sort(byFirstName) : []
 }
 
-/** Of the deployments that not every cluster has, those that contain what decides or what is asked about. */
-function findTellingDeployments(
-  distinctive: readonly Deployment[],
+/** Of the targets that not every cluster has, those that contain what decides or what is asked about. */
+function findTellingTargets(
+  distinctive: readonly Target[],
   decidingPaths: readonly string[],
   subjects: readonly Subject[],
-): readonly Deployment[] {
+): readonly Target[] {
   if (distinctive.length === 1) return distinctive
-  const withSubject = subjects.filter(isNamedSubject).flatMap(subject => deploymentsContaining(subject, distinctive))
-  return distinctive.filter(deployment => decidingPaths.includes(deployment.path) || withSubject.includes(deployment))
+  const withSubject = subjects.filter(isNamedSubject).flatMap(subject => targetsContaining(subject, distinctive))
+  return distinctive.filter(target => decidingPaths.includes(target.path) || withSubject.includes(target))
 }
 
 /** Those without a name come last. */

@@ -4,9 +4,9 @@
  */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import { withoutDeployments } from '../../api/answer-notes.ts'
-import type { AboutDeployments } from '../../api/deployment.ts'
+import { emptyProvenance } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
+import type { AnswerProvenance } from '../../api/target.ts'
 import { once } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { capitalize } from '../../base/wording.ts'
@@ -18,13 +18,13 @@ import { listPolicyKinds } from '../choice/contents.ts'
 import { findPartsWithSubject } from '../choice/missing-account.ts'
 import { createBindingTest } from '../choice/relevance.ts'
 import { readObjectName } from '../kustomize/resource.ts'
-import { type Snapshot, snapshotForDeployment } from '../snapshot.ts'
-import { groupValuesByDeployment, type NamedValue } from './alternatives.ts'
+import { type Snapshot, snapshotForTarget } from '../snapshot.ts'
+import { groupValuesByTarget, type NamedValue } from './alternatives.ts'
 import { describeAuditMode } from './audit-mode.ts'
 import type { ComparedAnswer, Condition } from './compare.ts'
 import { createQueryContext, type QueryContext, type SnapshotQuery } from './context.ts'
 import { findGapConditions } from './gaps.ts'
-import { describeDeployments, notesOnUnread } from './provenance.ts'
+import { describeTargets, notesOnUnread } from './provenance.ts'
 import {
   describeCutSearches,
   describeLeftOut,
@@ -37,11 +37,11 @@ import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
 export interface SnapshotAnswer<T> extends ComparedAnswer<T> {
   /** The conditions that remain in the cluster whose value this is. */
   shownConditions: readonly Condition[]
-  /** The different values of deployments that are alternatives; empty if they agree, or names cannot tell them apart. */
+  /** The different values of targets that are alternatives; empty if they agree, or names cannot tell them apart. */
   byName(): NamedValue<T>[]
-  provenance(): Task<AboutDeployments>
+  provenance(): Task<AnswerProvenance>
   /** Nothing in the files is about the question, so the value is not a verdict. */
-  hasNoDeployment: boolean
+  hasNoTarget: boolean
   /** All gaps of the clusters that can have a kind which the answer reads. */
   gaps: readonly Gap[]
   /** An object that kube-apiserver rejects, and the answer if it did not. */
@@ -58,7 +58,7 @@ export function* askSnapshot<T>(
   query: SnapshotQuery<T>,
   options: ExplainOptions,
 ): Task<SnapshotAnswer<T>> {
-  const snapshot = snapshotForDeployment(given, options)
+  const snapshot = snapshotForTarget(given, options)
   const { choice, context } = yield* prepareQuery(snapshot, query, options)
   const asked = yield* selectClusters(context, choice)
   const answer = yield* context.ask(asked)
@@ -67,11 +67,11 @@ export function* askSnapshot<T>(
     ...ofCluster,
     conditions: [...ofCluster.conditions, ...(gapsByCluster[i] ?? [])],
   }))
-  const byName = once(() => groupValuesByDeployment(snapshot, asked, { ...answer, byCluster: answersWithGaps }, query))
+  const byName = once(() => groupValuesByTarget(snapshot, asked, { ...answer, byCluster: answersWithGaps }, query))
   // One gap is enough to make the answer "depends". That of the cluster which is shown is preferred.
   const namedGaps = [gapsByCluster[answer.shownIndex] ?? [], ...gapsByCluster].flat().slice(0, 1)
   const ofTemplates = yield* findTemplateConditions(context, asked, answer)
-  const allGaps = asked.flatMap(({ deployments }) => deployments.flatMap(deployment => deployment.gaps))
+  const allGaps = asked.flatMap(({ targets }) => targets.flatMap(target => target.gaps))
   const hasNoVerdict = choice.isEmpty && !query.isFinal?.(answer.value)
   const shown = asked[answer.shownIndex] as ChosenCluster
   const outcome = { choice, asked, shown, answer, gapsByCluster, namedGaps, byName }
@@ -80,7 +80,7 @@ export function* askSnapshot<T>(
     conditions: [...answer.conditions, ...ofTemplates, ...namedGaps],
     shownConditions: [...(answersWithGaps[answer.shownIndex]?.conditions ?? []), ...ofTemplates],
     rejected: yield* findRejected(context, asked, answer),
-    hasNoDeployment: choice.isEmpty,
+    hasNoTarget: choice.isEmpty,
     gaps: allGaps.filter(({ scope }) => canScopeHold(scope, { kinds: listPolicyKinds(query.analyzer.id) })),
     byName,
     *provenance() {
@@ -118,21 +118,19 @@ export function* selectClusters<T>(
   return fallbacks.length > 0 ? fallbacks : choice.clusters
 }
 
-/** No deployment is about the question. An answer to a request names the unread files in its reason, and a list in its notes. */
+/** No target is about the question. An answer to a request names the unread files in its reason, and a list in its notes. */
 function describeAbsence<T>(
   { snapshot, query }: QueryContext<T>,
-  { deployments }: ChosenCluster,
+  { targets }: ChosenCluster,
   gaps: readonly Gap[],
-): AboutDeployments {
-  const parts = query.subjects.flatMap(subject =>
-    deployments.flatMap(deployment => findPartsWithSubject(deployment, subject)),
-  )
+): AnswerProvenance {
+  const parts = query.subjects.flatMap(subject => targets.flatMap(target => findPartsWithSubject(target, subject)))
   const switchedOff = formatShortList([...new Set(parts.map(snapshot.nameOf))], unquoted)
   const notes = [
     ...(query.request ? [] : notesOnUnread(snapshot)),
     ...(parts.length > 0 ? [`Only what is switched off has it: ${switchedOff}`] : []),
   ]
-  return { ...withoutDeployments(), notes, ...(gaps.some(canBeDownloaded) && { needsDownload: true }) }
+  return { ...emptyProvenance(), notes, ...(gaps.some(canBeDownloaded) && { needsDownload: true }) }
 }
 
 interface OutcomeWithGaps<T> extends Outcome<T> {
@@ -141,12 +139,12 @@ interface OutcomeWithGaps<T> extends Outcome<T> {
   byName(): NamedValue<T>[]
 }
 
-/** The lines that accompany a verdict: the deployments that were asked, the assumptions, and what would change the answer. */
+/** The lines that accompany a verdict: the targets that were asked, the assumptions, and what would change the answer. */
 function* describeProvenance<T>(
   context: QueryContext<T>,
   outcome: OutcomeWithGaps<T>,
   options: ExplainOptions,
-): Task<AboutDeployments> {
+): Task<AnswerProvenance> {
   const { snapshot, query } = context
   const { asked, answer, gapsByCluster, namedGaps, byName } = outcome
   const clusters = asked.map((cluster, i) => ({
@@ -154,8 +152,8 @@ function* describeProvenance<T>(
     deciding: query.decidingObjects((answer.byCluster[i] ?? answer).value),
     namespaces: options.namespace === undefined ? context.namespacesFor(cluster) : [],
   }))
-  const { deployments, ...described } = yield* describeDeployments(snapshot, clusters, query.subjects)
-  const names = [...new Set([...deployments, ...byName().flatMap(value => value.names)])].sort()
+  const { targets, ...described } = yield* describeTargets(snapshot, clusters, query.subjects)
+  const names = [...new Set([...targets, ...byName().flatMap(value => value.names)])].sort()
   // An answer to a request names the condition of a gap, so the cause is a note. A list names the cause itself.
   const causes = query.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
   const isDenied = query.connectionOf?.(answer.value)?.allowed === false && !query.isObserved
@@ -164,7 +162,7 @@ function* describeProvenance<T>(
   const leftOut = yield* describeLeftOut(context, outcome)
   const needsDownload = gapsByCluster.flat().some(gap => gap.needsDownload)
   return {
-    deployments: names,
+    targets: names,
     ...described,
     notes: [
       ...causes,

@@ -5,9 +5,9 @@ import type { Task } from '../../base/task.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { createRepetitionTest } from '../choice/conflicts.ts'
-import { isEntryPoint } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { SourceFile } from '../source-file.ts'
+import { isEntryPoint } from '../target.ts'
 
 /** The value of Cilium's chart, or the key of the ConfigMap cilium-config, outside of a comment. */
 const AUDIT_MODE = /^[^#\n]{0,200}?\b(?:policyAuditMode|policy-audit-mode)["']?: *["']?true\b/m
@@ -23,12 +23,12 @@ const findAuditModeLine = memoizeByObject((file: SourceFile): number | undefined
  * The remark for a denied connection, if the files of its cluster switch the audit mode on. The setting can be in any form of
  * values, also for a chart that is not at hand, so this searches their text.
  */
-export function* describeAuditMode(snapshot: Snapshot, { deployments }: ChosenCluster): Task<string[]> {
+export function* describeAuditMode(snapshot: Snapshot, { targets }: ChosenCluster): Task<string[]> {
   const { files } = snapshot.project()
-  const entryPoints = deployments.filter(isEntryPoint)
-  const ownPaths = new Set((entryPoints.length > 0 ? entryPoints : deployments).flatMap(({ files }) => [...files]))
+  const entryPoints = targets.filter(isEntryPoint)
+  const ownPaths = new Set((entryPoints.length > 0 ? entryPoints : targets).flatMap(({ files }) => [...files]))
   // Without an entry point, any file can share the cluster, unless it belongs to an alternative such as another overlay.
-  const alternatives = (yield* snapshot.deployments()).built.filter(createRepetitionTest(deployments))
+  const alternatives = (yield* snapshot.targets()).built.filter(createRepetitionTest(targets))
   const canShareCluster = ({ path }: SourceFile) =>
     ownPaths.has(path) || (entryPoints.length === 0 && !alternatives.some(({ files }) => files.has(path)))
   const candidates = files.filter(canShareCluster)

@@ -51,10 +51,10 @@ export function createQueryContext<T>(
   query: SnapshotQuery<T>,
   options: ExplainOptions,
 ): QueryContext<T> {
-  const { deployment } = options
+  const { target } = options
   const server = resolveServerSettings(options)
   const admittedIn = (cluster: ChosenCluster) => admittedPolicies(cluster.read(), query.analyzer, server)
-  const givenNamespace = options.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
+  const givenNamespace = options.namespace ?? (typeof target === 'object' ? target.namespace : undefined)
   const namespacesFor = (cluster: ChosenCluster) =>
     givenNamespace === undefined ? findTargetNamespaces(cluster, query.subjects, query.namespaces) : [givenNamespace]
   const ask: QueryContext<T>['ask'] = function* (clusters, read = cluster => admittedIn(cluster).accepted) {

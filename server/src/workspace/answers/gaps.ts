@@ -66,7 +66,7 @@ export function findGapConditions<T>(
   { analyzer, subjects, request, isFinal, connectionOf, decidingObjects }: GapQuery<T>,
 ): Condition[][] {
   return clusters.map((cluster, i) => {
-    if (!isComplete) return [{ reason: 'further combinations of deployments (too many to try)' }]
+    if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)' }]
     const { value, values } = answer.byCluster[i] ?? answer
     const connection = connectionOf?.(value)
     const subjectsInCluster = subjects.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
@@ -93,7 +93,7 @@ function withoutCoveredPolicies(
   listDeciding: () => readonly KubernetesObject[],
 ): readonly KubernetesObject[] {
   if (uncertain.length === 0) return uncertain
-  const gaps = cluster.deployments.flatMap(deployment => deployment.gaps)
+  const gaps = cluster.targets.flatMap(target => target.gaps)
   const deciding = findOriginObjects(listDeciding(), cluster)
   const isCovered = (object: KubernetesObject) => {
     const { namespace } = readObjectName(object)
@@ -106,18 +106,18 @@ function withoutCoveredPolicies(
 
 /** One condition for the uncertain objects of a cluster and its gaps together. */
 function describeUnknowns(
-  { deployments }: ChosenCluster,
+  { targets }: ChosenCluster,
   uncertain: readonly KubernetesObject[],
   query: QueryWithOutcome,
 ): Condition[] {
-  const gaps = findRelevantGaps(deployments, listPolicyKinds(query.analyzer), query)
+  const gaps = findRelevantGaps(targets, listPolicyKinds(query.analyzer), query)
   const unlisted = listUnlistedKinds(gaps)
   if (uncertain.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]
   // An object that is only uncertain because of missing values is covered by the gap for these values.
-  const missingValues = new Set(deployments.flatMap(deployment => listUnknownValues(deployment.gaps)))
+  const missingValues = new Set(targets.flatMap(target => listUnknownValues(target.gaps)))
   const relevantObjects = uncertain.filter(
     object =>
-      !missingValues.has(object.changedBy ?? '') || (gaps.length === 0 && isNearSubjects(object, deployments, query)),
+      !missingValues.has(object.changedBy ?? '') || (gaps.length === 0 && isNearSubjects(object, targets, query)),
   )
   const needsDownload = gaps.some(canBeDownloaded)
   return describeGap(relevantObjects, summarizeGaps(gaps)).map(condition => ({

@@ -1,22 +1,22 @@
-/** Says which deployments an answer is about, and what it takes for granted. */
+/** Says which targets an answer is about, and what it takes for granted. */
 
 import type { Subject } from '../../analyzers/reads.ts'
 import { isNamedSubject } from '../../analyzers/reads.ts'
-import type { AboutDeployments } from '../../api/deployment.ts'
+import type { AnswerProvenance } from '../../api/target.ts'
 import { findOtherToolByFileName } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isChart } from '../charts/chart-deployment.ts'
+import { isChart } from '../charts/chart-target.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { createRepetitionTest } from '../choice/conflicts.ts'
-import { deploymentsContaining, findMatches, readDeclaredSubjects } from '../choice/subjects.ts'
-import type { Deployment } from '../deployment.ts'
-import { collectAssumptions } from '../deployment.ts'
+import { findMatches, readDeclaredSubjects, targetsContaining } from '../choice/subjects.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { findStoredCluster } from '../source-file.ts'
+import type { Target } from '../target.ts'
+import { collectAssumptions } from '../target.ts'
 import { findOriginObjects, findSourcePaths } from './alternatives.ts'
 
 /** A cluster that was asked, and what of it the answer has used. */
@@ -29,17 +29,17 @@ interface ClusterUse {
 
 /**
  * The "In" and "Assumes" lines of an answer. If there are only plain files in one cluster, and they repeat no
- * object, no deployment is named.
+ * object, no target is named.
  */
-export function* describeDeployments(
+export function* describeTargets(
   snapshot: Snapshot,
   uses: readonly ClusterUse[],
   subjects: readonly Subject[],
-): Task<Omit<AboutDeployments, 'notes'>> {
-  const { built, charts } = yield* snapshot.deployments()
+): Task<Omit<AnswerProvenance, 'notes'>> {
+  const { built, charts } = yield* snapshot.targets()
   const hasOnlyPlainFiles = charts.length === 0 && built.every(({ source }) => source === 'files')
   const isAsWritten = hasOnlyPlainFiles && uses.length === 1 && !uses.some(({ cluster }) => hasRepeatedObject(cluster))
-  const concerned = uses.flatMap(use => findConcernedDeployments(use, subjects))
+  const concerned = uses.flatMap(use => findConcernedTargets(use, subjects))
   const assumptions = [
     ...uses.flatMap(use => listAssumptionsOfObjects(use, subjects)),
     ...uses.flatMap(use => listClusterAssumptions(use, subjects, snapshot)),
@@ -49,35 +49,35 @@ export function* describeDeployments(
   return {
     ...(setValues.length > 0 && { setValues }),
     ...(context !== undefined && { context }),
-    deployments: isAsWritten ? [] : concerned.map(({ path }) => snapshot.nameOf(path)),
+    targets: isAsWritten ? [] : concerned.map(({ path }) => snapshot.nameOf(path)),
     assumptions: [...new Set(assumptions)],
   }
 }
 
-const hasRepeatedObject = ({ deployments }: ChosenCluster): boolean =>
-  deployments.length > 1 && deployments.some(createRepetitionTest(deployments))
+const hasRepeatedObject = ({ targets }: ChosenCluster): boolean =>
+  targets.length > 1 && targets.some(createRepetitionTest(targets))
 
-/** The deployments that contain a subject or an object that decides. If there are none, the only one that is built. */
-function findConcernedDeployments({ cluster, deciding }: ClusterUse, subjects: readonly Subject[]): Deployment[] {
-  const { deployments } = cluster
+/** The targets that contain a subject or an object that decides. If there are none, the only one that is built. */
+function findConcernedTargets({ cluster, deciding }: ClusterUse, subjects: readonly Subject[]): Target[] {
+  const { targets } = cluster
   const paths = new Set(findSourcePaths(deciding, cluster))
   const withSubject = subjects
     .filter(subject => isNamedSubject(subject) || subject.type === 'pods')
-    .flatMap(subject => deploymentsContaining(subject, deployments))
-  const concerned = deployments.filter(deployment => paths.has(deployment.path) || withSubject.includes(deployment))
+    .flatMap(subject => targetsContaining(subject, targets))
+  const concerned = targets.filter(target => paths.has(target.path) || withSubject.includes(target))
   if (concerned.length > 0) return concerned
-  const built = deployments.filter(({ source }) => source !== 'files')
-  return [built, deployments].find(({ length }) => length === 1)?.slice() ?? []
+  const built = targets.filter(({ source }) => source !== 'files')
+  return [built, targets].find(({ length }) => length === 1)?.slice() ?? []
 }
 
 /** The assumptions of the objects that decide, and of those that have what the question names. */
 function listAssumptionsOfObjects(use: ClusterUse, subjects: readonly Subject[]): string[] {
   const deciding = new Set(findOriginObjects(use.deciding, use.cluster))
-  return findConcernedDeployments(use, subjects).flatMap(deployment => {
-    const matches = new Set(subjects.flatMap(subject => findMatches(subject, deployment)))
+  return findConcernedTargets(use, subjects).flatMap(target => {
+    const matches = new Set(subjects.flatMap(subject => findMatches(subject, target)))
     const hasSubject = (object: KubernetesObject) =>
       object.memo(readDeclaredSubjects).some(declared => matches.has(declared))
-    return collectAssumptions(deployment, object => deciding.has(object) || hasSubject(object))
+    return collectAssumptions(target, object => deciding.has(object) || hasSubject(object))
   })
 }
 
@@ -91,9 +91,7 @@ function listClusterAssumptions(
   { nameOf }: Snapshot,
 ): string[] {
   const [namespace = FILES_NAMESPACE, ...others] = namespaces
-  const matches = subjects.flatMap(subject =>
-    cluster.deployments.flatMap(deployment => findMatches(subject, deployment)),
-  )
+  const matches = subjects.flatMap(subject => cluster.targets.flatMap(target => findMatches(subject, target)))
   const usesAssumedNamespace =
     matches.some(match => match.namespace === '' && ['account', 'pods'].includes(match.type)) ||
     findOriginObjects(deciding, cluster).some(dependsOnTargetNamespace)
@@ -105,7 +103,7 @@ function listClusterAssumptions(
   ]
 }
 
-/** For an answer without a deployment: the files that may have what it is about. */
+/** For an answer without a target: the files that may have what it is about. */
 export function notesOnUnread({ files }: Snapshot): string[] {
   const tools = new Set([...files.keys()].flatMap(uri => findOtherToolByFileName(uri) ?? []))
   return tools.size > 0 ? [`The files of ${listAnd([...tools])} are not read`] : []

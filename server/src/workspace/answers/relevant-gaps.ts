@@ -8,9 +8,9 @@ import type { Request } from '../../api/request.ts'
 import { canScopeHold, type Gap, IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { READS } from '../choice/contents.ts'
-import { deploymentsContaining, findMatches, listDeclaredSubjects } from '../choice/subjects.ts'
-import type { Deployment } from '../deployment.ts'
+import { findMatches, listDeclaredSubjects, targetsContaining } from '../choice/subjects.ts'
 import { readObjectName } from '../kustomize/resource.ts'
+import type { Target } from '../target.ts'
 
 export interface QueryWithOutcome {
   analyzer: AnalyzerId
@@ -25,23 +25,18 @@ export interface QueryWithOutcome {
  * The gaps that can change an answer. `kinds` are those that the answer reads. A gap whose name is a part of a subject's
  * name is likely the cause, and comes first.
  */
-export function findRelevantGaps(
-  deployments: readonly Deployment[],
-  kinds: readonly string[],
-  query: QueryWithOutcome,
-): Gap[] {
+export function findRelevantGaps(targets: readonly Target[], kinds: readonly string[], query: QueryWithOutcome): Gap[] {
   const { analyzer, subjects } = query
-  if (deployments.every(({ gaps }) => gaps.length === 0)) return []
-  const candidates = settleScopes(deployments, subjects).filter(
+  if (targets.every(({ gaps }) => gaps.length === 0)) return []
+  const candidates = settleScopes(targets, subjects).filter(
     gap =>
-      canScopeHold(gap.scope, { kinds }) &&
-      (gap.cause.type !== 'dependency' || canHaveSubject(gap, subjects, deployments)),
+      canScopeHold(gap.scope, { kinds }) && (gap.cause.type !== 'dependency' || canHaveSubject(gap, subjects, targets)),
   )
   const question: GapQuestion = {
     ...query,
-    namespacesOf: subject => listPossibleNamespaces(subject, deployments),
+    namespacesOf: subject => listPossibleNamespaces(subject, targets),
     listPodNamespaces: () =>
-      deployments
+      targets
         .flatMap(listDeclaredSubjects)
         .flatMap(({ type, namespace }) => (type === 'pods' && namespace !== '' ? namespace : [])),
   }
@@ -55,26 +50,20 @@ export function findRelevantGaps(
  * Whether an object whose values are unknown can matter: it is in a namespace of the question, or it is cluster-scoped and
  * its text names a subject.
  */
-export function isNearSubjects(
-  object: KubernetesObject,
-  deployments: readonly Deployment[],
-  query: QueryWithOutcome,
-): boolean {
+export function isNearSubjects(object: KubernetesObject, targets: readonly Target[], query: QueryWithOutcome): boolean {
   const { subjects, request } = query
   const namespace = readObjectName(object)[object.kind === 'Namespace' ? 'name' : 'namespace']
   if (subjects.length === 0) return true
   if (namespace === '') return subjects.some(({ name }) => name && object.document.text.includes(name))
   if (request && 'verb' in request) return namespace === request.namespace
-  const namespaces = subjects.flatMap(subject => listPossibleNamespaces(subject, deployments))
+  const namespaces = subjects.flatMap(subject => listPossibleNamespaces(subject, targets))
   return canScopeHold(scopeOfDestination(namespace), { namespaces })
 }
 
 /** "" means any namespace. */
-function listPossibleNamespaces(subject: Subject, deployments: readonly Deployment[]): string[] {
+function listPossibleNamespaces(subject: Subject, targets: readonly Target[]): string[] {
   if (subject.namespace) return [subject.namespace]
-  const namespaces = deployments
-    .flatMap(deployment => findMatches(subject, deployment))
-    .map(({ namespace }) => namespace)
+  const namespaces = targets.flatMap(target => findMatches(subject, target)).map(({ namespace }) => namespace)
   return namespaces.length > 0 ? namespaces : ['']
 }
 
@@ -82,9 +71,9 @@ function listPossibleNamespaces(subject: Subject, deployments: readonly Deployme
  * Whether a gap can contain what the question names. A missing dependency of a chart is only a gap for its own
  * workloads and accounts, which no file shows.
  */
-function canHaveSubject(gap: Gap, subjects: readonly Subject[], deployments: readonly Deployment[]): boolean {
+function canHaveSubject(gap: Gap, subjects: readonly Subject[], targets: readonly Target[]): boolean {
   const named = subjects.filter(isNamedSubject)
-  const isUnknown = (subject: Subject) => deployments.every(deployment => findMatches(subject, deployment).length === 0)
+  const isUnknown = (subject: Subject) => targets.every(target => findMatches(subject, target).length === 0)
   return (
     named.length === 0 ||
     named.some(
@@ -98,21 +87,21 @@ function canHaveSubject(gap: Gap, subjects: readonly Subject[], deployments: rea
 
 /**
  * Settles the scopes of the gaps whose namespace the files do not name. What the question names must come from somewhere, so
- * if no deployment has it, such a gap can be anywhere. Otherwise it stays with the objects around it.
+ * if no target has it, such a gap can be anywhere. Otherwise it stays with the objects around it.
  */
-function settleScopes(deployments: readonly Deployment[], subjects: readonly Subject[]): Gap[] {
-  const deploymentsBySubject = subjects
+function settleScopes(targets: readonly Target[], subjects: readonly Subject[]): Gap[] {
+  const targetsBySubject = subjects
     .filter(subject => subject.namespace || isNamedSubject(subject))
-    .map(subject => deploymentsContaining(subject, deployments))
-  const areSubjectsKnown = deploymentsBySubject.length > 0 && deploymentsBySubject.every(({ length }) => length > 0)
+    .map(subject => targetsContaining(subject, targets))
+  const areSubjectsKnown = targetsBySubject.length > 0 && targetsBySubject.every(({ length }) => length > 0)
   const inAllNamespaces = (gap: Gap): Gap => ({ ...gap, scope: { ...gap.scope, ...IN_ALL_NAMESPACES } })
-  return deployments.flatMap(deployment =>
-    deployment.gaps.flatMap(gap => {
+  return targets.flatMap(target =>
+    target.gaps.flatMap(gap => {
       const { type } = gap.scope.namespaces
       if (type === 'destination' || type === 'all') return gap
       if (!areSubjectsKnown) return inAllNamespaces(gap)
       if (type === 'nearby') return gap
-      return deploymentsBySubject.some(containing => containing.includes(deployment)) ? inAllNamespaces(gap) : []
+      return targetsBySubject.some(containing => containing.includes(target)) ? inAllNamespaces(gap) : []
     }),
   )
 }

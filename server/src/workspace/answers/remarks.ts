@@ -1,7 +1,7 @@
 /** The lines that say what would change a verdict: "With networkPolicy.enabled=true: denied", "With k8s/security too: denied". */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import { titleOfDeployment } from '../../api/answer-notes.ts'
+import { titleOfTarget } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -10,7 +10,7 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
-import { toReleaseChoice } from '../charts/chart-deployment.ts'
+import { toReleaseChoice } from '../charts/chart-target.ts'
 import { formatCutSearch } from '../charts/policy-templates.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { type ClusterChoice, joinGroup } from '../choice/clusters.ts'
@@ -18,8 +18,8 @@ import { ANYWHERE, listPolicyKinds } from '../choice/contents.ts'
 import type { LeftOut } from '../choice/left-out.ts'
 import { hasSubject, mayHaveSubject } from '../choice/query.ts'
 import { listChartsWithCutSearch } from '../choice/releases.ts'
-import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
+import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
 import type { ComparedAnswer } from './compare.ts'
 import type { QueryContext } from './context.ts'
 import { findGapConditions } from './gaps.ts'
@@ -44,7 +44,7 @@ export function* describeSwitches<T>(
   if (!wordFor || answer.conditions.length > 0 || query.isFinal?.(answer.value)) return []
   // An end that nothing has leaves the answer open, and the values may only have switched it off.
   const lacksEnd = subjects.some(
-    end => end.type === 'pods' && end.name && !shown.deployments.some(deployment => hasSubject(deployment, end)),
+    end => end.type === 'pods' && end.name && !shown.targets.some(target => hasSubject(target, end)),
   )
   const needsEnd = lacksEnd && wordFor(answer.value) === 'depends'
   const kinds = [...listPolicyKinds(analyzer.id), ...(needsEnd ? WORKLOAD_KINDS : [])]
@@ -68,11 +68,11 @@ export function* describeSwitches<T>(
 /** Names the kustomizations that kustomize rejects, as far as they build into the namespaces of the query. */
 export function describeRejectedBuilds<T>({ snapshot, query }: QueryContext<T>, { shown }: Outcome<T>): string[] {
   const namespaces = query.namespaces.length > 0 ? query.namespaces : [ANYWHERE]
-  const notes = shown.deployments
+  const notes = shown.targets
     .flatMap(({ gaps }) => gaps)
     .flatMap(({ cause, scope }) =>
       cause.type === 'rejected' && canScopeHold({ namespaces: scope.namespaces }, { namespaces })
-        ? `kustomize rejects ${titleOfDeployment(snapshot.nameOf(cause.folder))}: ${cause.mistake}`
+        ? `kustomize rejects ${titleOfTarget(snapshot.nameOf(cause.folder))}: ${cause.mistake}`
         : [],
     )
   return [...new Set(notes)]
@@ -81,18 +81,18 @@ export function describeRejectedBuilds<T>({ snapshot, query }: QueryContext<T>, 
 /** Says so if the search for the values that switch a missing subject on has used up its budget. */
 export function* describeCutSearches<T>(
   { snapshot, query: { subjects } }: QueryContext<T>,
-  { deployments }: ChosenCluster,
+  { targets }: ChosenCluster,
   options: ExplainOptions,
 ): Task<string[]> {
   const missing = subjects.filter(
-    subject => !deployments.some(deployment => hasSubject(deployment, subject) || mayHaveSubject(deployment, subject)),
+    subject => !targets.some(target => hasSubject(target, subject) || mayHaveSubject(target, subject)),
   )
-  const { charts } = yield* snapshot.deployments()
+  const { charts } = yield* snapshot.targets()
   const cut = yield* listChartsWithCutSearch(charts, missing, subjects, toReleaseChoice(options))
   return cut.map(({ chart }) => formatCutSearch(chart))
 }
 
-/** The remarks on the deployments that were not asked, and on those that were asked although no entry point applies them. */
+/** The remarks on the targets that were not asked, and on those that were asked although no entry point applies them. */
 export function* describeLeftOut<T>(
   context: QueryContext<T>,
   outcome: Outcome<T>,
@@ -102,7 +102,7 @@ export function* describeLeftOut<T>(
   const unreached = describeUnreached(context, outcome)
   if (choice.isEmpty || (query.request && !query.wordFor)) return { notes: unreached, notShown: [] }
   const isSelection = choice.selected.length > 0
-  // Whoever selects a deployment knows that it has alternatives.
+  // Whoever selects a target knows that it has alternatives.
   const leftOut = choice.leftOut(shown).filter(({ isCopy }) => !(isSelection && isCopy))
   if (query.request)
     return { notes: [...(yield* describeOtherVerdicts(context, outcome, leftOut)), ...unreached], notShown: [] }
@@ -121,30 +121,30 @@ function* describeOtherVerdicts<T>(
   const { snapshot } = context
   const { choice, shown } = outcome
   const tried = leftOut.slice(0, INPUT_LIMITS.alternatives)
-  const trials = yield* mapTask(tried, function* ({ deployment, isCopy, group }) {
-    return { deployments: [deployment], isCopy, cluster: joinGroup(snapshot, yield* group()) }
+  const trials = yield* mapTask(tried, function* ({ target, isCopy, group }) {
+    return { targets: [target], isCopy, cluster: joinGroup(snapshot, yield* group()) }
   })
   // After a denial, another cluster can have taken the place of the chosen ones.
   const replaced = choice.clusters.includes(shown) ? [] : choice.clusters
   const replacedTrials = replaced.flatMap(cluster => {
-    const deployments = cluster.deployments.filter(deployment => !shown.deployments.includes(deployment))
-    return deployments.length > 0 ? { deployments, isCopy: true, cluster } : []
+    const targets = cluster.targets.filter(target => !shown.targets.includes(target))
+    return targets.length > 0 ? { targets, isCopy: true, cluster } : []
   })
   const alone = yield* describeTrials(context, outcome, [...replacedTrials, ...trials])
   // A role and its binding can lie in two folders.
-  const additions = tried.flatMap(({ deployment, isCopy }) => (isCopy || isEntryPoint(deployment) ? [] : deployment))
+  const additions = tried.flatMap(({ target, isCopy }) => (isCopy || isEntryPoint(target) ? [] : target))
   const together = () => {
-    const cluster = joinGroup(snapshot, [...shown.deployments, ...additions])
-    return describeTrials(context, outcome, [{ deployments: additions, isCopy: false, cluster }])
+    const cluster = joinGroup(snapshot, [...shown.targets, ...additions])
+    return describeTrials(context, outcome, [{ targets: additions, isCopy: false, cluster }])
   }
   const remarks = alone.length === 0 && additions.length > 1 ? yield* together() : alone
   const untried = leftOut.length - tried.length
-  return untried > 0 ? [...remarks, `Not tried: ${untried} more of the deployments that were left out`] : remarks
+  return untried > 0 ? [...remarks, `Not tried: ${untried} more of the targets that were left out`] : remarks
 }
 
-/** A cluster with deployments that were left out. */
+/** A cluster with targets that were left out. */
 interface Trial {
-  deployments: readonly Deployment[]
+  targets: readonly Target[]
   isCopy: boolean
   cluster: ChosenCluster
 }
@@ -155,20 +155,20 @@ function* describeTrials<T>(
   { answer }: Outcome<T>,
   trials: readonly Trial[],
 ): Task<string[]> {
-  const differing: { deployments: readonly Deployment[]; result: string }[] = []
-  for (const { deployments, isCopy, cluster } of trials) {
+  const differing: { targets: readonly Target[]; result: string }[] = []
+  for (const { targets, isCopy, cluster } of trials) {
     const trialAnswer = yield* ask([cluster])
     if (answer.values.some(value => query.isSame(value, trialAnswer.value))) continue
     const word = query.wordFor?.(trialAnswer.value)
     const gaps = findGapConditions({ clusters: [cluster], isComplete: true }, trialAnswer, query).flat()
     if (word !== 'depends' && gaps.length === 0)
-      differing.push({ deployments, result: `${isCopy ? 'instead' : 'too'}: ${word}` })
+      differing.push({ targets, result: `${isCopy ? 'instead' : 'too'}: ${word}` })
   }
   return Array.from(
     groupBy(differing, ({ result }) => result),
     ([result, same]) => {
-      const deployments = same.flatMap(trial => trial.deployments)
-      return `With ${formatNames(deployments, snapshot)} ${result}`
+      const targets = same.flatMap(trial => trial.targets)
+      return `With ${formatNames(targets, snapshot)} ${result}`
     },
   )
 }
@@ -178,31 +178,29 @@ function splitByShown<T>(
   { query }: QueryContext<T>,
   { asked, shown, answer }: Outcome<T>,
   leftOut: readonly LeftOut[],
-): { listed: Deployment[]; notShown: Deployment[] } {
+): { listed: Target[]; notShown: Target[] } {
   const isOfOneCluster = query.analyzer.id === 'network-policy'
-  const listed = (isOfOneCluster ? [shown] : asked).flatMap(({ deployments }) => deployments)
+  const listed = (isOfOneCluster ? [shown] : asked).flatMap(({ targets }) => targets)
   const differing = asked.filter((_, i) => !query.isSame(answer.byCluster[i]?.value as T, answer.value))
   const notShown = [
-    ...differing.flatMap(({ deployments }) => deployments.filter(deployment => !listed.includes(deployment))),
-    ...leftOut.map(({ deployment }) => deployment),
+    ...differing.flatMap(({ targets }) => targets.filter(target => !listed.includes(target))),
+    ...leftOut.map(({ target }) => target),
   ]
   return { listed, notShown }
 }
 
-/** Says which of the evaluated deployments Flux or Argo CD does not deploy, in a repository that uses one of them. */
+/** Says which of the evaluated targets Flux or Argo CD does not deploy, in a repository that uses one of them. */
 function describeUnreached<T>({ snapshot }: QueryContext<T>, { choice, asked }: Outcome<T>): string[] {
   const tools = [...new Set(choice.entryPoints.flatMap(entryPoint => entryPoint.tools ?? []))].sort()
   if (choice.isEmpty || tools.length === 0) return []
   const doesNotDeploy = `${listAnd(tools)} ${tools.length > 1 ? 'do' : 'does'} not deploy`
-  const isActiveEntryPoint = (deployment: Deployment) => isEntryPoint(deployment) && isSwitchedOn(deployment)
-  const withEntryPoint = asked.filter(({ deployments }) => deployments.some(isActiveEntryPoint))
+  const isActiveEntryPoint = (target: Target) => isEntryPoint(target) && isSwitchedOn(target)
+  const withEntryPoint = asked.filter(({ targets }) => targets.some(isActiveEntryPoint))
   if (withEntryPoint.length === 0) return [`${doesNotDeploy} these files`]
-  const joined = withEntryPoint.flatMap(({ deployments }) =>
-    deployments.filter(deployment => !isEntryPoint(deployment)),
-  )
+  const joined = withEntryPoint.flatMap(({ targets }) => targets.filter(target => !isEntryPoint(target)))
   return joined.length > 0 ? [`${doesNotDeploy} ${formatNames(joined, snapshot)}`] : []
 }
 
-function formatNames(deployments: readonly Deployment[], { nameOf }: Snapshot): string {
-  return formatShortList([...new Set(deployments.map(({ path }) => titleOfDeployment(nameOf(path))))], unquoted)
+function formatNames(targets: readonly Target[], { nameOf }: Snapshot): string {
+  return formatShortList([...new Set(targets.map(({ path }) => titleOfTarget(nameOf(path))))], unquoted)
 }

@@ -1,16 +1,16 @@
 /** The policies, roles and bindings that are switched off: by the values of a chart, or because no kustomization takes them in. */
 
 import { joinShortList } from '../../analyzers/quoting.ts'
-import type { ValuesSwitch } from '../../api/deployment.ts'
+import type { ValuesSwitch } from '../../api/target.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isChart } from '../charts/chart-deployment.ts'
+import { isChart } from '../charts/chart-target.ts'
 import { canPrintKind } from '../charts/template-kinds.ts'
-import { type ChosenCluster, joinDeployments } from '../choice/chosen-cluster.ts'
-import { isEntryPoint, isSwitchedOn } from '../deployment.ts'
+import { type ChosenCluster, joinTargets } from '../choice/chosen-cluster.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
+import { isEntryPoint, isSwitchedOn } from '../target.ts'
 
 /** A cluster with one more thing switched on. */
 export interface Switch {
@@ -32,60 +32,60 @@ interface Switches {
 /** Finds the optional parts and templates that are switched off, and that add objects of these kinds. */
 export function* findSwitchedOffParts(
   snapshot: Snapshot,
-  { deployments: asked, parts }: ChosenCluster,
+  { targets: asked, parts }: ChosenCluster,
   kinds: readonly string[],
 ): Task<Switches> {
-  const { built } = yield* snapshot.deployments()
-  const components = built.filter(deployment => !isSwitchedOn(deployment) && !isEntryPoint(deployment))
-  const deployments = [...new Set([...asked, ...components])]
+  const { built } = yield* snapshot.targets()
+  const components = built.filter(target => !isSwitchedOn(target) && !isEntryPoint(target))
+  const targets = [...new Set([...asked, ...components])]
   const optional = new Set(
-    deployments.flatMap(({ resources }) =>
+    targets.flatMap(({ resources }) =>
       resources.flatMap(({ object, optional }) =>
         optional !== undefined && !parts.includes(optional) && kinds.includes(object.kind ?? '') ? optional : [],
       ),
     ),
   )
-  const templates = deployments
+  const templates = targets
     .filter(isChart)
     .flatMap(chart => chart.silent.map(template => ({ chart, template })))
     .filter(({ template }) => canPrintKind(template, kinds))
   const switches: Switch[] = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
     title: snapshot.nameOf(part),
-    cluster: joinDeployments(snapshot, deployments, [...parts, part]),
+    cluster: joinTargets(snapshot, targets, [...parts, part]),
   }))
   for (const { chart, template } of templates.slice(0, INPUT_LIMITS.alternatives)) {
     const changed = yield* chart.withTemplate(template)
     const title = changed?.set.join(' and ')
-    if (!changed || title === undefined || changed.deployment.gaps.length > chart.gaps.length) continue
+    if (!changed || title === undefined || changed.target.gaps.length > chart.gaps.length) continue
     if (switches.some(known => known.title === title)) continue
-    const others = deployments.map(deployment => (deployment === chart ? changed.deployment : deployment))
-    const values = { deployment: chart.path, set: changed.set }
-    switches.push({ title, cluster: joinDeployments(snapshot, others, parts), values })
+    const others = targets.map(target => (target === chart ? changed.target : target))
+    const values = { target: chart.path, set: changed.set }
+    switches.push({ title, cluster: joinTargets(snapshot, others, parts), values })
   }
   const over = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
   const title = joinShortList([...optional], 'and', snapshot.nameOf)
   const together =
-    optional.size > 1 ? { title, cluster: joinDeployments(snapshot, deployments, [...parts, ...optional]) } : undefined
+    optional.size > 1 ? { title, cluster: joinTargets(snapshot, targets, [...parts, ...optional]) } : undefined
   return { switches, together, untried: over(optional.size) + over(templates.length) }
 }
 
 /** Finds the chart values that add a rule, peer or port to these rendered policies. */
 export function* findDisabledRules(
   snapshot: Snapshot,
-  { deployments, parts }: ChosenCluster,
+  { targets, parts }: ChosenCluster,
   policies: readonly KubernetesObject[],
 ): Task<Switch[]> {
   const paths = new Set(policies.map(({ uri }) => resolvePath(uri)))
   const switches: Switch[] = []
-  for (const chart of deployments.filter(isChart)) {
+  for (const chart of targets.filter(isChart)) {
     const templates = chart.chart.files.filter(({ path }) => paths.has(path))
     const sets = templates.length > 0 ? (yield* chart.findItemSwitches(templates)).switches : []
     for (const set of sets.filter(({ length }) => length > 0).slice(0, INPUT_LIMITS.alternatives)) {
       const changed = yield* chart.withValues(set)
       if (changed.gaps.length > chart.gaps.length) continue
-      const others = deployments.map(deployment => (deployment === chart ? changed : deployment))
-      const values = { deployment: chart.path, set }
-      switches.push({ title: set.join(' and '), cluster: joinDeployments(snapshot, others, parts), values })
+      const others = targets.map(target => (target === chart ? changed : target))
+      const values = { target: chart.path, set }
+      switches.push({ title: set.join(' and '), cluster: joinTargets(snapshot, others, parts), values })
     }
   }
   return switches

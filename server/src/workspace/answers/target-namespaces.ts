@@ -3,7 +3,7 @@
 import type { Subject } from '../../analyzers/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
-import { isChart } from '../charts/chart-deployment.ts'
+import { isChart } from '../charts/chart-target.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { findMatches, listSubjects } from '../choice/subjects.ts'
 import type { Cluster } from '../cluster.ts'
@@ -19,12 +19,10 @@ export function findTargetNamespaces(
   named: readonly string[],
 ): string[] {
   const cluster = chosen.read()
-  const chart = chosen.deployments.find(isChart)
+  const chart = chosen.targets.find(isChart)
   if (!hasObjectWithoutNamespace(cluster)) return [chart?.namespace ?? FILES_NAMESPACE]
   const told = subjects.flatMap(subject => {
-    const ofMatches = chosen.deployments
-      .flatMap(deployment => findMatches(subject, deployment))
-      .map(({ namespace }) => namespace)
+    const ofMatches = chosen.targets.flatMap(target => findMatches(subject, target)).map(({ namespace }) => namespace)
     if (subject.namespace) return ofMatches.includes('') ? subject.namespace : []
     return subject.type === 'pods' && new Set(ofMatches).size === 1 && ofMatches[0] !== '' ? ofMatches : []
   })

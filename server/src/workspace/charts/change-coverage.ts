@@ -58,7 +58,9 @@ export function* coverChanges(
     coverRelease(changed, chart, upgrade),
   )
   const coverages = [install, ...upgrades]
-  const unreached = install.unreached.filter(targetStatement => upgrades.every(({ unreached }) => unreached.includes(targetStatement)))
+  const unreached = install.unreached.filter(targetStatement =>
+    upgrades.every(({ unreached }) => unreached.includes(targetStatement)),
+  )
   const ofCluster = [
     ...coverages.flatMap(({ decidedByCluster }) => decidedByCluster),
     ...listStatementsBeyondValues(changed, unreached),

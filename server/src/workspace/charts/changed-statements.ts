@@ -59,12 +59,15 @@ export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf
 const listRelevantStatements = ({ graph, edited, reading }: ChangedStatements): PlacedStatement[] =>
   [...new Set([...edited, ...reading])].filter(targetStatement => canChangeAnswer(targetStatement, graph))
 
-const isInPolicy = (targetStatement: PlacedStatement, graph: CallGraph): boolean => listContents(targetStatement, graph).has('policy')
+const isInPolicy = (targetStatement: PlacedStatement, graph: CallGraph): boolean =>
+  listContents(targetStatement, graph).has('policy')
 
 /** Whether an edited statement has to be compared with each of its possible results. */
 function canDecide(targetStatement: PlacedStatement, { graph, edited }: ChangedStatements): boolean {
   if (!edited.has(targetStatement)) return false
-  return isControlStatement(targetStatement.statement) ? guardsOldText(targetStatement, edited) : isInPolicy(targetStatement, graph)
+  return isControlStatement(targetStatement.statement)
+    ? guardsOldText(targetStatement, edited)
+    : isInPolicy(targetStatement, graph)
 }
 
 /** The statements that a diff has to run. */
@@ -76,7 +79,10 @@ export function listCoverageGoals(changed: ChangedStatements): CoverageGoal[] {
   const templates = new Set(inPolicies.flatMap(targetStatement => [...graph.pathTo(targetStatement).templates]))
   const choosingKind = [...templates].flatMap(template => statementsChoosingKind(template, graph))
   return [
-    ...targetStatements.map(targetStatement => ({ targetStatement, needsBothBranches: canDecide(targetStatement, changed) })),
+    ...targetStatements.map(targetStatement => ({
+      targetStatement,
+      needsBothBranches: canDecide(targetStatement, changed),
+    })),
     ...choosingKind.map(targetStatement => ({ targetStatement, needsBothBranches: true, isOptional: true })),
   ]
 }
@@ -101,10 +107,12 @@ export function listStatementsBeyondValues(
 ): PlacedStatement[] {
   const { graph } = changed
   const comparingName = listRelevantStatements(changed).filter(
-    targetStatement => canDecide(targetStatement, changed) && isInPolicy(targetStatement, graph) && comparesRelease(targetStatement),
+    targetStatement =>
+      canDecide(targetStatement, changed) && isInPolicy(targetStatement, graph) && comparesRelease(targetStatement),
   )
   const guarded = unreached.filter(
-    targetStatement => listAccessSites(targetStatement, graph).length > 0 && isBehindClusterCondition(targetStatement, graph),
+    targetStatement =>
+      listAccessSites(targetStatement, graph).length > 0 && isBehindClusterCondition(targetStatement, graph),
   )
   return [...comparingName, ...guarded]
 }
@@ -309,7 +317,11 @@ const HELPER_POLICY_KEY = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
  * statement. It errs on the side of "yes".
  */
 function canChangeAnswer(targetStatement: PlacedStatement, graph: CallGraph): boolean {
-  if (targetStatement.statement.type === 'text' && /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(targetStatement))) return true
+  if (
+    targetStatement.statement.type === 'text' &&
+    /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(targetStatement))
+  )
+    return true
   const contents = listContents(targetStatement, graph)
   // Nothing includes its definition by name, so only a computed name or "tpl" can run it.
   if (contents.size === 0) return HELPER_POLICY_KEY.test(getStatementText(targetStatement))

@@ -7,13 +7,13 @@ import { mapTask, type Task } from '../../base/task.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import { withTextAt } from '../../objects/changed-tree.ts'
 import { createKubernetesObject } from '../../objects/object.ts'
-import type { Deployment } from '../deployment.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Resource, readObjectName } from '../kustomize/resource.ts'
-import type { ChartDeployment, InstallableChart, ReleaseChoice } from './chart-deployment.ts'
+import type { Target } from '../target.ts'
+import type { ChartTarget, InstallableChart, ReleaseChoice } from './chart-target.ts'
 
 export interface CheckedRelease {
-  deployment: Deployment
+  target: Target
   /** The arguments of --set that switch on the template. */
   switches: readonly string[]
   /** No one has chosen values for it. */
@@ -39,10 +39,9 @@ export function* listCheckedReleases(
   )
   const switchedOnReleases = yield* mapTask(switchedOffTemplates, release.withTemplate)
   const switchesByRelease = new Map([[release, [] as readonly string[]]])
-  for (const switchedOn of switchedOnReleases)
-    if (switchedOn) switchesByRelease.set(switchedOn.deployment, switchedOn.set)
-  return Array.from(switchesByRelease, ([deployment, switches]) => ({
-    deployment: namespace === undefined ? inAnyNamespace(deployment) : deployment,
+  for (const switchedOn of switchedOnReleases) if (switchedOn) switchesByRelease.set(switchedOn.target, switchedOn.set)
+  return Array.from(switchesByRelease, ([target, switches]) => ({
+    target: namespace === undefined ? inAnyNamespace(target) : target,
     switches,
     hasDefaultValues: values.length + set.length === 0,
   }))
@@ -53,7 +52,7 @@ const mayPrintSupportedObject = memoizeByObject((file: ChartFile) => mayContainS
 
 /** Its objects are then like those of plain files without a namespace, which can be applied to any. */
 const inAnyNamespace = memoizeByObject(
-  (release: ChartDeployment): Deployment => ({
+  (release: ChartTarget): Target => ({
     ...release,
     resources: release.resources.map(resource =>
       readObjectName(resource.object).namespace === release.namespace ? withoutNamespace(resource) : resource,

@@ -7,7 +7,7 @@ import { prefilter } from '../../base/prefilter.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
-import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, scopeOfDestination } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
@@ -151,7 +151,7 @@ function findSyntaxGap(
     id: `invalid ${chart.name} ${toPathInChart(resolvePath(uri), chart)} ${problem.message}`,
     reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
     cause: { type: 'failure', template: fileAt(resolvePath(uri))?.text() },
-    scope: { ...IN_DEPLOYMENT, kinds: [kind ?? ''] },
+    scope: { ...IN_TARGET, kinds: [kind ?? ''] },
   }
 }
 
@@ -226,7 +226,7 @@ function toGap(
   const id = `template ${chart.name} ${toPathInChart(origin.file.path, chart)} ${reason}`
   if (Object.values(OVER_BUDGET).includes(reason))
     return { id, reason: fullReason, cause: { type: 'limit' }, scope: { ...IN_ALL_NAMESPACES, kinds } }
-  return { id, reason: fullReason, cause: { type: 'failure', template }, scope: { ...IN_DEPLOYMENT, kinds } }
+  return { id, reason: fullReason, cause: { type: 'failure', template }, scope: { ...IN_TARGET, kinds } }
 }
 
 /** A dependency gets the values below its name, and the global ones. */

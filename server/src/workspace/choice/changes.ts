@@ -10,8 +10,8 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
 import { getClusterPart } from '../cluster.ts'
-import type { Deployment } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
+import type { Target } from '../target.ts'
 import type { ReadTest } from './conflicts.ts'
 import { appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
 import { canSelectEnd } from './policies.ts'
@@ -20,7 +20,7 @@ import { isBindingObject } from './subjects.ts'
 
 export interface DeployedObject {
   object: KubernetesObject
-  deployment: Deployment
+  target: Target
 }
 
 const isRbacObject = ({ kind = '' }: KubernetesObject): boolean => ROLES_AND_BINDINGS.includes(kind)
@@ -36,20 +36,17 @@ export const listKindsForChanges = (changed: readonly DeployedObject[]): string[
   ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
 ]
 
-/** Tests whether an object is relevant to the changed ones. `deployments` can have roles that aggregate others. */
-export function createChangeTest(changed: readonly DeployedObject[], deployments: readonly Deployment[]): ReadTest {
+/** Tests whether an object is relevant to the changed ones. `targets` can have roles that aggregate others. */
+export function createChangeTest(changed: readonly DeployedObject[], targets: readonly Target[]): ReadTest {
   const changedObjects = new Set(changed.map(({ object }) => object))
-  const accountBindings = findBindingsOfAccounts(changed, deployments)
-  const isRelevantToRbac = createRbacChangeTest(
-    [...changedObjects, ...accountBindings].filter(isRbacObject),
-    deployments,
-  )
+  const accountBindings = findBindingsOfAccounts(changed, targets)
+  const isRelevantToRbac = createRbacChangeTest([...changedObjects, ...accountBindings].filter(isRbacObject), targets)
   const isRelevantToNetwork = createNetworkChangeTest(changed)
-  return (object, deployment) =>
+  return (object, target) =>
     changedObjects.has(object) ||
     accountBindings.has(object) ||
     isRelevantToRbac(object) ||
-    isRelevantToNetwork({ object, deployment })
+    isRelevantToNetwork({ object, target })
 }
 
 function listUses(object: KubernetesObject): AccountUse[] {
@@ -58,19 +55,16 @@ function listUses(object: KubernetesObject): AccountUse[] {
 }
 
 /** The bindings of the accounts that changed workloads and token Secrets have. A chart can be in any namespace. */
-function findBindingsOfAccounts(
-  changed: readonly DeployedObject[],
-  deployments: readonly Deployment[],
-): Set<KubernetesObject> {
+function findBindingsOfAccounts(changed: readonly DeployedObject[], targets: readonly Target[]): Set<KubernetesObject> {
   const accounts = new Set(
-    changed.flatMap(({ object, deployment }) =>
+    changed.flatMap(({ object, target }) =>
       listUses(object).map(({ namespace, account }) =>
-        account !== 'default' && isAssumedNamespace(namespace, deployment) ? account : `${namespace}/${account}`,
+        account !== 'default' && isAssumedNamespace(namespace, target) ? account : `${namespace}/${account}`,
       ),
     ),
   )
   const isChanged = (account: string) => accounts.has(account) || accounts.has(account.slice(account.indexOf('/') + 1))
-  const bindings = accounts.size === 0 ? [] : deployments.flatMap(appliedObjects).filter(isBindingObject)
+  const bindings = accounts.size === 0 ? [] : targets.flatMap(appliedObjects).filter(isBindingObject)
   return new Set(
     bindings.filter(binding =>
       getClusterPart(binding)
@@ -81,8 +75,8 @@ function findBindingsOfAccounts(
 }
 
 /** The role of a changed binding is relevant, and so is a binding of a changed role. */
-function createRbacChangeTest(changed: readonly KubernetesObject[], deployments: readonly Deployment[]) {
-  const aggregated = deployments.flatMap(listAggregatedRoles)
+function createRbacChangeTest(changed: readonly KubernetesObject[], targets: readonly Target[]) {
+  const aggregated = targets.flatMap(listAggregatedRoles)
   const isRoleOfChangedBinding = createRoleTest(changed.filter(isBindingObject).map(readRoleName), aggregated)
   const changedRoles = changed.filter(object => !isBindingObject(object))
   const grantsChangedRole = memoize(
@@ -96,7 +90,7 @@ function createRbacChangeTest(changed: readonly KubernetesObject[], deployments:
 function createNetworkChangeTest(changed: readonly DeployedObject[]): (candidate: DeployedObject) => boolean {
   const policies = changed.filter(({ object }) => isNetworkPolicy(object))
   const selectedPods = policies.flatMap(policy =>
-    listWorkloads(policy.deployment).filter(workload => canSelect(policy, workload)),
+    listWorkloads(policy.target).filter(workload => canSelect(policy, workload)),
   )
   const affected = [...changed.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
   return candidate => {
@@ -105,27 +99,23 @@ function createNetworkChangeTest(changed: readonly DeployedObject[]): (candidate
   }
 }
 
-const listWorkloads = memoizeByObject((deployment: Deployment): DeployedObject[] =>
-  appliedObjects(deployment)
+const listWorkloads = memoizeByObject((target: Target): DeployedObject[] =>
+  appliedObjects(target)
     .filter(isWorkload)
-    .map(object => ({ object, deployment })),
+    .map(object => ({ object, target })),
 )
 
 /** The pods of a chart can be in any namespace, so a policy is only about them if it names their labels. */
 function isAbout(policy: DeployedObject, selectable: DeployedObject): boolean {
-  const { object, deployment } = selectable
+  const { object, target } = selectable
   if (listLabels(object).some(labels => namesLabels(policy.object, labels))) return true
-  const hasOwnNamespace = !isAssumedNamespace(readObjectName(object).namespace, deployment)
+  const hasOwnNamespace = !isAssumedNamespace(readObjectName(object).namespace, target)
   return hasOwnNamespace && isWorkload(object) && canSelect(policy, selectable)
 }
 
-function canSelect(policy: DeployedObject, { object, deployment }: DeployedObject): boolean {
-  const namespaces = [findDeployedNamespace(object, deployment)]
-  return canSelectEnd(
-    policy.object,
-    { namespaces, labels: listLabels(object), deployments: [deployment] },
-    policy.deployment,
-  )
+function canSelect(policy: DeployedObject, { object, target }: DeployedObject): boolean {
+  const namespaces = [findDeployedNamespace(object, target)]
+  return canSelectEnd(policy.object, { namespaces, labels: listLabels(object), targets: [target] }, policy.target)
 }
 
 function listLabels(object: KubernetesObject): Labels[] {

@@ -3,42 +3,42 @@ import { createReuse } from '../../base/reuse.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Cluster } from '../cluster.ts'
-import type { Deployment } from '../deployment.ts'
 import type { Resource } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
+import type { Target } from '../target.ts'
 import { identifyInCluster } from './conflicts.ts'
 
-/** Deployments that share a cluster, with their objects. */
+/** Targets that share a cluster, with their objects. */
 export interface ChosenCluster {
-  deployments: readonly Deployment[]
+  targets: readonly Target[]
   /** The optional parts that are switched on. */
   parts: readonly string[]
-  /** Each object, with the path of the deployment or the optional part that has to be applied to get it. */
+  /** Each object, with the path of the target or the optional part that has to be applied to get it. */
   sources: ReadonlyMap<KubernetesObject, string>
   read(): Cluster
 }
 
 /**
- * Joins deployments into one cluster that can be asked. It is kept with the snapshot, so that a second question reads
+ * Joins targets into one cluster that can be asked. It is kept with the snapshot, so that a second question reads
  * no object again. `parts` are switched on.
  */
-export function joinDeployments(
+export function joinTargets(
   snapshot: Snapshot,
-  deployments: readonly Deployment[],
+  targets: readonly Target[],
   parts: readonly string[] = [],
 ): ChosenCluster {
   const { numberOf, reuse } = snapshot.memo(createClusterStore)
-  return reuse(JSON.stringify([deployments.map(numberOf), parts]), [], () => {
-    const sources = once(() => sourcesIn(deployments, parts))
+  return reuse(JSON.stringify([targets.map(numberOf), parts]), [], () => {
+    const sources = once(() => sourcesIn(targets, parts))
     const read = () => {
-      const objects = [...sources().keys(), ...deployments.flatMap(({ embedded = [] }) => embedded)]
-      const gaps = deployments.flatMap(deployment => deployment.gaps)
+      const objects = [...sources().keys(), ...targets.flatMap(({ embedded = [] }) => embedded)]
+      const gaps = targets.flatMap(target => target.gaps)
       return isAsWritten(snapshot, objects, gaps)
         ? snapshot.written()
         : snapshot.reader.read(objects, '', createReuse(), gaps)
     }
     return {
-      deployments,
+      targets,
       parts,
       get sources() {
         return sources()
@@ -57,14 +57,14 @@ export function isAsWritten(snapshot: Snapshot, objects: readonly KubernetesObje
 
 function createClusterStore(_: Snapshot) {
   let count = 0
-  return { numberOf: memoize((_: Deployment) => count++), reuse: createReuse() }
+  return { numberOf: memoize((_: Target) => count++), reuse: createReuse() }
 }
 
 /**
- * Maps each object of the deployments to where it comes from. If several deployments have an object, the first counts,
+ * Maps each object of the targets to where it comes from. If several targets have an object, the first counts,
  * and optional parts come last. All copies of a Namespace stay, because their labels add up.
  */
-function sourcesIn(deployments: readonly Deployment[], parts: readonly string[]): ChosenCluster['sources'] {
+function sourcesIn(targets: readonly Target[], parts: readonly string[]): ChosenCluster['sources'] {
   const sources = new Map<KubernetesObject, string>()
   const owners = new Map<string | undefined, string>()
   const add = ({ object }: Resource, source: string) => {
@@ -73,9 +73,9 @@ function sourcesIn(deployments: readonly Deployment[], parts: readonly string[])
     owners.set(identity, source)
     sources.set(object, source)
   }
-  for (const { resources, path } of deployments)
+  for (const { resources, path } of targets)
     for (const resource of resources) if (resource.optional === undefined) add(resource, path)
-  for (const resource of parts.length > 0 ? deployments.flatMap(({ resources }) => resources) : [])
+  for (const resource of parts.length > 0 ? targets.flatMap(({ resources }) => resources) : [])
     if (resource.optional !== undefined && parts.includes(resource.optional)) add(resource, resource.optional)
   return sources
 }

@@ -1,5 +1,5 @@
 /**
- * Decides which deployments a question is about. A repository has more than one cluster runs: overlays for each stage,
+ * Decides which targets a question is about. A repository has more than one cluster runs: overlays for each stage,
  * examples, tests and old releases. `explain`, `allow`, `permissions`, `reach` and the editor run five steps. `check` and `diff` have
  * no query, and only share the grouping.
  *
@@ -10,7 +10,7 @@
  *     platform/roles                plain files with the ClusterRole that the account is bound to
  *     examples/flux                 an entry point of Flux with nothing in the namespace shop
  *
- * 1. List: all five are deployments.
+ * 1. List: all five are targets.
  * 2. Choose: the overlays and e2e/old-release.yaml have the account.
  * 3. Rank: the plain file repeats objects of the overlays, so it loses. It is a remark if it answers differently.
  * 4. Group: the overlays define the same objects, so they are two clusters. platform/roles joins each of them.
@@ -23,29 +23,29 @@ import type { Subject } from '../../analyzers/reads.ts'
 import { isNamedSubject } from '../../analyzers/reads.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Task } from '../../base/task.ts'
-import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { chooseDeployments } from './choose.ts'
-import { type ChosenCluster, joinDeployments } from './chosen-cluster.ts'
-import type { DeploymentGroup } from './conflicts.ts'
-import { groupDeployments } from './group.ts'
+import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
+import { chooseTargets } from './choose.ts'
+import { type ChosenCluster, joinTargets } from './chosen-cluster.ts'
+import type { TargetGroup } from './conflicts.ts'
+import { groupTargets } from './group.ts'
 import { findFallbackGroups, findLeftOut, type LeftOut } from './left-out.ts'
-import { type ListedDeployments, listDeploymentsFor } from './list.ts'
+import { type ListedTargets, listTargetsFor } from './list.ts'
 import { bindsAccount, hasSubject, mayHaveSubject, type Query, withAddressesResolved } from './query.ts'
-import { rankDeployments, without } from './rank.ts'
+import { rankTargets, without } from './rank.ts'
 
 /** The clusters to ask. They are alternatives. */
 export interface ClusterChoice {
   /** At least one. */
   clusters: readonly ChosenCluster[]
-  /** No deployment is about the question. The only cluster then has all of them, to find similar names and gaps. */
+  /** No target is about the question. The only cluster then has all of them, to find similar names and gaps. */
   isEmpty: boolean
   /** False if there are more possible clusters than were tried. */
   isComplete: boolean
-  /** The deployments that the user has selected. */
-  selected: readonly Deployment[]
+  /** The targets that the user has selected. */
+  selected: readonly Target[]
   /** The enabled Flux and Argo CD entry points in the files. */
-  entryPoints: readonly Deployment[]
+  entryPoints: readonly Target[]
   /** What is in none of the clusters, and could change the answer of this one. */
   leftOut(shown: ChosenCluster): LeftOut[]
   /** The clusters to ask if all of `clusters` allow a request that was denied. */
@@ -55,19 +55,19 @@ export interface ClusterChoice {
 /** Runs the five steps that the top of this file describes. Each `yield` is a pause for the language server. */
 export function* chooseClusters(snapshot: Snapshot, asked: Query, options: ExplainOptions): Task<ClusterChoice> {
   const listed = yield* listWithOpenFile(snapshot, asked, options)
-  const query = withAddressesResolved(asked, listed.deployments)
-  const chosen = chooseDeployments(listed, query)
+  const query = withAddressesResolved(asked, listed.targets)
+  const chosen = chooseTargets(listed, query)
   yield
-  const ranking = rankDeployments(listed, chosen, query)
+  const ranking = rankTargets(listed, chosen, query)
   yield
-  const { groups, isComplete } = yield* groupDeployments(ranking, query)
+  const { groups, isComplete } = yield* groupTargets(ranking, query)
   const compared = findGroupsToCompare(groups, query)
   yield
 
   const [first] = compared
-  const switchedOn = listed.deployments.filter(isSwitchedOn)
-  const searchNextTo = (shown: DeploymentGroup) => {
-    const unasked = first ? without(listed.deployments, [...shown, ...compared.flat()]) : []
+  const switchedOn = listed.targets.filter(isSwitchedOn)
+  const searchNextTo = (shown: TargetGroup) => {
+    const unasked = first ? without(listed.targets, [...shown, ...compared.flat()]) : []
     return { unasked, shown, ranking, query }
   }
   return {
@@ -76,7 +76,7 @@ export function* chooseClusters(snapshot: Snapshot, asked: Query, options: Expla
     isComplete,
     selected: listed.selected,
     entryPoints: switchedOn.filter(isEntryPoint),
-    leftOut: shown => findLeftOut(searchNextTo(shown.deployments)),
+    leftOut: shown => findLeftOut(searchNextTo(shown.targets)),
     *fallbacks() {
       if (!first || listed.selected.length > 0) return []
       return (yield* findFallbackGroups(searchNextTo(first))).map(group => joinGroup(snapshot, group))
@@ -86,23 +86,23 @@ export function* chooseClusters(snapshot: Snapshot, asked: Query, options: Expla
 
 /**
  * Runs step 1. The service account in a pasted error decides which files are meant, so the open file is ignored if its
- * deployment lacks that account and another deployment has it.
+ * target lacks that account and another target has it.
  */
-function* listWithOpenFile(snapshot: Snapshot, query: Query, options: ExplainOptions): Task<ListedDeployments> {
-  const listed = yield* listDeploymentsFor(snapshot, query, options)
+function* listWithOpenFile(snapshot: Snapshot, query: Query, options: ExplainOptions): Task<ListedTargets> {
+  const listed = yield* listTargetsFor(snapshot, query, options)
   const { openFile } = listed
   const isPasted = query.request && 'wasDenied' in query.request && query.request.wasDenied
   const account = query.subjects.find(({ type }) => type === 'account')
   if (openFile === undefined || !isPasted || !account) return listed
-  const hasAccount = (deployment: Deployment) => hasSubject(deployment, account)
-  if (listed.deployments.some(deployment => deployment.files.has(openFile) && hasAccount(deployment))) return listed
-  const withoutOpenFile = yield* listDeploymentsFor(snapshot, query, { ...options, openFile: undefined })
-  return withoutOpenFile.deployments.some(hasAccount) ? withoutOpenFile : listed
+  const hasAccount = (target: Target) => hasSubject(target, account)
+  if (listed.targets.some(target => target.files.has(openFile) && hasAccount(target))) return listed
+  const withoutOpenFile = yield* listTargetsFor(snapshot, query, { ...options, openFile: undefined })
+  return withoutOpenFile.targets.some(hasAccount) ? withoutOpenFile : listed
 }
 
 /** The cluster of a group, with the optional parts that step 1 has switched on. */
-export const joinGroup = (snapshot: Snapshot, group: DeploymentGroup): ChosenCluster =>
-  joinDeployments(
+export const joinGroup = (snapshot: Snapshot, group: TargetGroup): ChosenCluster =>
+  joinTargets(
     snapshot,
     group,
     group.flatMap(({ openParts = [] }) => openParts),
@@ -112,20 +112,19 @@ export const joinGroup = (snapshot: Snapshot, group: DeploymentGroup): ChosenClu
  * Keeps the groups that have most of what the question names. This is step 5. An overlay with both ends of a connection
  * is meant, and not one that lacks an end. Of those that have as many, the ones whose gaps may have the most stay.
  */
-function findGroupsToCompare(groups: readonly DeploymentGroup[], query: Query): DeploymentGroup[] {
+function findGroupsToCompare(groups: readonly TargetGroup[], query: Query): TargetGroup[] {
   const subjects = query.subjects.filter(isNamedSubject)
-  const countSubjects = (group: DeploymentGroup, has: SubjectTest) =>
-    subjects.filter(subject => group.some(deployment => has(deployment, subject))).length
-  const keepMost = (candidates: readonly DeploymentGroup[], has: SubjectTest) => {
+  const countSubjects = (group: TargetGroup, has: SubjectTest) =>
+    subjects.filter(subject => group.some(target => has(target, subject))).length
+  const keepMost = (candidates: readonly TargetGroup[], has: SubjectTest) => {
     const counts = candidates.map(group => countSubjects(group, has))
     const most = Math.max(...counts)
     return candidates.filter((_, i) => counts[i] === most)
   }
-  const canHave: SubjectTest = (deployment, subject) =>
-    hasSubject(deployment, subject) || mayHaveSubject(deployment, subject)
+  const canHave: SubjectTest = (target, subject) => hasSubject(target, subject) || mayHaveSubject(target, subject)
   const best = keepMost(keepMost(groups, hasSubject), canHave)
   // One that lacks the binding is still asked, because that can be the fault. But it is not shown or edited first.
   return best.sort((a, b) => countSubjects(b, bindsAccount) - countSubjects(a, bindsAccount))
 }
 
-type SubjectTest = (deployment: Deployment, subject: Subject) => boolean
+type SubjectTest = (target: Target, subject: Subject) => boolean

@@ -1,5 +1,5 @@
 /**
- * Finds the deployments that can share a cluster. Two deployments conflict if both define one object, such as the
+ * Finds the targets that can share a cluster. Two targets conflict if both define one object, such as the
  * Deployment shop/web in overlays/dev and in overlays/prod.
  */
 
@@ -13,14 +13,14 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { canDifferFromText, type KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
-import { type Deployment, isEntryPoint } from '../deployment.ts'
 import { deployerKindOf } from '../gitops/kinds.ts'
 import { listPathPrefixes } from '../kustomize/kustomization.ts'
 import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
+import { isEntryPoint, type Target } from '../target.ts'
 
-/** A deployment, or a file or application that may be a part of one. */
-type Definer = Pick<Deployment, 'path' | 'resources'> & { release?: string }
+/** A target, or a file or application that may be a part of one. */
+type Definer = Pick<Target, 'path' | 'resources'> & { release?: string }
 
 /** The kinds that answers about requests depend on. */
 const KINDS = new Set([...NETWORK_POLICY_KINDS, 'Namespace', 'Service', ...ROLES_AND_BINDINGS, 'ServiceAccount'])
@@ -39,32 +39,30 @@ export function identifyInCluster(object: KubernetesObject): string | undefined 
 }
 
 /**
- * What a deployment defines. Two deployments conflict if they have different values for one key. The value for an
- * object is the path of its deployment, so equal copies conflict too. The value for a label of a Namespace is its own.
+ * What a target defines. Two targets conflict if they have different values for one key. The value for an
+ * object is the path of its target, so equal copies conflict too. The value for a label of a Namespace is its own.
  */
 type Definitions = ReadonlyMap<string, string>
 
-export type ListDefinitions<T = Deployment> = (deployment: T) => Definitions
+export type ListDefinitions<T = Target> = (target: T) => Definitions
 
-/** Whether an answer reads an object of a deployment. */
-export type ReadTest = (object: KubernetesObject, deployment: Deployment) => boolean
+/** Whether an answer reads an object of a target. */
+export type ReadTest = (object: KubernetesObject, target: Target) => boolean
 
-const listAllDefinitions = memoizeByObject((deployment: Definer): Definitions => {
-  const definitions = listDefinitions(deployment, () => true)
+const listAllDefinitions = memoizeByObject((target: Definer): Definitions => {
+  const definitions = listDefinitions(target, () => true)
   // Two releases of a chart are only listed as alternatives, even if their objects have different names.
-  const { path, release } = deployment
+  const { path, release } = target
   return release === undefined ? definitions : new Map([...definitions, [`release of ${path}`, release]])
 })
 
 /**
  * The definitions that count for one answer. People repeat objects in folders that they apply together, so plain files
- * only conflict on what the answer reads. Built deployments conflict on any object.
+ * only conflict on what the answer reads. Built targets conflict on any object.
  */
 export const createDefinitionLister = (isRead: ReadTest): ListDefinitions =>
-  memoize((deployment: Deployment) =>
-    deployment.source === 'files'
-      ? listDefinitions(deployment, object => isRead(object, deployment))
-      : listAllDefinitions(deployment),
+  memoize((target: Target) =>
+    target.source === 'files' ? listDefinitions(target, object => isRead(object, target)) : listAllDefinitions(target),
   )
 
 function listDefinitions({ path, resources }: Definer, counts: (object: KubernetesObject) => boolean): Definitions {
@@ -117,34 +115,34 @@ const NAMESPACE_LABEL = 'label of Namespace'
 /** No path has this character. */
 const IN_A_NAMESPACE = '\0'
 
-/** Tests whether a deployment repeats an object of these ones. Other labels of a Namespace do not make it a copy. */
+/** Tests whether a target repeats an object of these ones. Other labels of a Namespace do not make it a copy. */
 export function createRepetitionTest(
-  originals: readonly Deployment[],
+  originals: readonly Target[],
   definitionsOf: ListDefinitions = listAllDefinitions,
-): (deployment: Deployment) => boolean {
+): (target: Target) => boolean {
   const defined = groupBy(
     originals.flatMap(original => [...definitionsOf(original)]),
     ([key]) => key,
   )
-  return deployment =>
-    [...definitionsOf(deployment)].some(
+  return target =>
+    [...definitionsOf(target)].some(
       ([key, value]) =>
         !key.startsWith(NAMESPACE_LABEL) && defined.get(key)?.some(([, otherValue]) => otherValue !== value),
     )
 }
 
-/** Deployments without a conflict. */
-export type DeploymentGroup = readonly Deployment[]
+/** Targets without a conflict. */
+export type TargetGroup = readonly Target[]
 
-/** Step 4 without a question, for `check` and `diff`: every object counts, and each deployment is in at least one group. */
-export function* groupAllDeployments(deployments: readonly Deployment[]): Task<DeploymentGroup[]> {
-  const rest = deployments.filter(deployment => !isEntryPoint(deployment))
+/** Step 4 without a question, for `check` and `diff`: every object counts, and each target is in at least one group. */
+export function* groupAllTargets(targets: readonly Target[]): Task<TargetGroup[]> {
+  const rest = targets.filter(target => !isEntryPoint(target))
   const sets = rest.length === 0 ? [] : (yield* findCompatibleSets(rest)).sets
-  return [...deployments.filter(isEntryPoint).map(entryPoint => [entryPoint]), ...sets]
+  return [...targets.filter(isEntryPoint).map(entryPoint => [entryPoint]), ...sets]
 }
 
 export interface CompatibleSets<T> {
-  /** Each is as large as possible, and has its deployments in their given order. */
+  /** Each is as large as possible, and has its targets in their given order. */
   sets: T[][]
   /** False if a limit has stopped the search. */
   isComplete: boolean
@@ -152,31 +150,31 @@ export interface CompatibleSets<T> {
 
 interface Search<T> {
   /** All combinations of these are found. For the others it is enough that each is in one set. */
-  isRelevant?(deployment: T): boolean
+  isRelevant?(target: T): boolean
   /** Default: every object counts. */
   definitionsOf?: ListDefinitions<T>
   /** Default: as many as fit into memory. */
   mostSets?: number
 }
 
-/** The sets of deployments without a conflict. Of two that conflict, a set takes the earlier one unless it is made for the other. */
+/** The sets of targets without a conflict. Of two that conflict, a set takes the earlier one unless it is made for the other. */
 export function* findCompatibleSets<T extends Definer>(
-  deployments: readonly T[],
+  targets: readonly T[],
   search: Search<T> = {},
 ): Task<CompatibleSets<T>> {
-  if (deployments.length < 2) return { sets: [[...deployments]], isComplete: true }
-  const { isRelevant = () => false, definitionsOf = listAllDefinitions, mostSets = mostSetsFor(deployments) } = search
+  if (targets.length < 2) return { sets: [[...targets]], isComplete: true }
+  const { isRelevant = () => false, definitionsOf = listAllDefinitions, mostSets = mostSetsFor(targets) } = search
   const definitions = withParallelFolders(
-    new Map(yield* flatMapTask(deployments, deployment => [[deployment, definitionsOf(deployment)] as const])),
+    new Map(yield* flatMapTask(targets, target => [[target, definitionsOf(target)] as const])),
   )
   const mostCombinations = Math.min(mostSets, INPUT_LIMITS.clusters)
-  const combinations = yield* findAllSets(deployments.filter(isRelevant), definitions, mostCombinations)
-  const left = new Set(deployments)
+  const combinations = yield* findAllSets(targets.filter(isRelevant), definitions, mostCombinations)
+  const left = new Set(targets)
   const sets: T[][] = []
   const addSet = (first: Iterable<T>) => {
-    const set = takeCompatible([...first, ...deployments], definitions)
-    for (const deployment of set) left.delete(deployment)
-    sets.push(deployments.filter(deployment => set.has(deployment)))
+    const set = takeCompatible([...first, ...targets], definitions)
+    for (const target of set) left.delete(target)
+    sets.push(targets.filter(target => set.has(target)))
   }
   for (const combination of combinations.sets.filter(({ length }) => length > 0)) {
     addSet(combination)
@@ -189,29 +187,29 @@ export function* findCompatibleSets<T extends Definer>(
   return { sets, isComplete: combinations.isComplete && left.size === 0 }
 }
 
-const mostSetsFor = (deployments: readonly Definer[]): number =>
-  Math.max(2, INPUT_LIMITS.builtObjects / deployments.reduce((sum, { resources }) => sum + resources.length, 1))
+const mostSetsFor = (targets: readonly Definer[]): number =>
+  Math.max(2, INPUT_LIMITS.builtObjects / targets.reduce((sum, { resources }) => sum + resources.length, 1))
 
-/** Takes each deployment that has no conflict with an earlier one. */
-function takeCompatible<T>(deployments: readonly T[], definitions: ReadonlyMap<T, Definitions>): Set<T> {
+/** Takes each target that has no conflict with an earlier one. */
+function takeCompatible<T>(targets: readonly T[], definitions: ReadonlyMap<T, Definitions>): Set<T> {
   const defined = new Map<string, string>()
   const taken = new Set<T>()
-  for (const deployment of new Set(deployments)) {
-    const pairs = [...(definitions.get(deployment) ?? [])]
+  for (const target of new Set(targets)) {
+    const pairs = [...(definitions.get(target) ?? [])]
     if (pairs.some(([key, value]) => (defined.get(key) ?? value) !== value)) continue
     for (const [key, value] of pairs) defined.set(key, value)
-    taken.add(deployment)
+    taken.add(target)
   }
   return taken
 }
 
 /** The maximal independent sets of the graph of conflicts, by the algorithm of Bron and Kerbosch with a pivot. */
 function* findAllSets<T>(
-  deployments: readonly T[],
+  targets: readonly T[],
   definitions: ReadonlyMap<T, Definitions>,
   most: number,
 ): Task<CompatibleSets<T>> {
-  const conflicts = findConflicts(deployments, definitions)
+  const conflicts = findConflicts(targets, definitions)
   const haveConflict = (a: T, b: T) => conflicts.get(a)?.has(b) === true
   const sets: T[][] = []
   // Dead ends give no set, so they have a limit too.
@@ -223,35 +221,35 @@ function* findAllSets<T>(
     if (--steps < 0) return false
     yield
     const done: T[] = []
-    for (const deployment of open.filter(candidate => candidate === pivot || haveConflict(candidate, pivot))) {
-      const fits = (candidate: T) => candidate !== deployment && !haveConflict(candidate, deployment)
+    for (const target of open.filter(candidate => candidate === pivot || haveConflict(candidate, pivot))) {
+      const fits = (candidate: T) => candidate !== target && !haveConflict(candidate, target)
       const next = open.filter(candidate => fits(candidate) && !done.includes(candidate))
-      if (!(yield* extend([...taken, deployment], next, [...tried, ...done].filter(fits)))) return false
-      done.push(deployment)
+      if (!(yield* extend([...taken, target], next, [...tried, ...done].filter(fits)))) return false
+      done.push(target)
     }
     return true
   }
 
   const isComplete = yield* extend(
-    deployments.filter(deployment => !conflicts.has(deployment)),
-    deployments.filter(deployment => conflicts.has(deployment)),
+    targets.filter(target => !conflicts.has(target)),
+    targets.filter(target => conflicts.has(target)),
     [],
   )
   return { sets: sets.slice(0, most), isComplete }
 }
 
-/** Maps each deployment to those that it conflicts with. One without a conflict is not in the map. */
-function findConflicts<T>(deployments: readonly T[], definitions: ReadonlyMap<T, Definitions>): Map<T, Set<T>> {
-  const allDefinitions = deployments.flatMap(deployment =>
-    Array.from(definitions.get(deployment) ?? [], ([key, value]) => ({ deployment, key, value })),
+/** Maps each target to those that it conflicts with. One without a conflict is not in the map. */
+function findConflicts<T>(targets: readonly T[], definitions: ReadonlyMap<T, Definitions>): Map<T, Set<T>> {
+  const allDefinitions = targets.flatMap(target =>
+    Array.from(definitions.get(target) ?? [], ([key, value]) => ({ target, key, value })),
   )
   const conflicts = new Map<T, Set<T>>()
   for (const sameKey of groupBy(allDefinitions, ({ key }) => key).values()) {
     if (sameKey.every(({ value }) => value === sameKey[0]?.value)) continue
-    for (const { deployment, value } of sameKey) {
-      const known = conflicts.get(deployment) ?? new Set()
-      for (const definition of sameKey) if (definition.value !== value) known.add(definition.deployment)
-      conflicts.set(deployment, known)
+    for (const { target, value } of sameKey) {
+      const known = conflicts.get(target) ?? new Set()
+      for (const definition of sameKey) if (definition.value !== value) known.add(definition.target)
+      conflicts.set(target, known)
     }
   }
   return conflicts
@@ -262,14 +260,14 @@ function findConflicts<T>(deployments: readonly T[], definitions: ReadonlyMap<T,
  * heuristic, so it needs the same layout on both sides: apps/shop and platform/roles can share an object by accident.
  */
 function withParallelFolders<T extends Definer>(definitions: ReadonlyMap<T, Definitions>): ReadonlyMap<T, Definitions> {
-  const firstDefinitions = new Map<string, { deployment: T; value: string }>()
+  const firstDefinitions = new Map<string, { target: T; value: string }>()
   // Maps each of the folders that exclude each other to the first of them.
   const firstParallels = new Map<string, string>()
-  for (const [deployment, pairs] of definitions) {
+  for (const [target, pairs] of definitions) {
     for (const [key, value] of pairs) {
-      const first = firstDefinitions.get(key) ?? { deployment, value }
+      const first = firstDefinitions.get(key) ?? { target, value }
       firstDefinitions.set(key, first)
-      const [earlier, later] = first.value === value ? [] : partingFolders(first.deployment.path, deployment.path)
+      const [earlier, later] = first.value === value ? [] : partingFolders(first.target.path, target.path)
       if (earlier === undefined || later === undefined) continue
       const firstParallel = firstParallels.get(earlier) ?? firstParallels.get(later) ?? earlier
       for (const folder of [earlier, later]) if (!firstParallels.has(folder)) firstParallels.set(folder, firstParallel)
@@ -280,9 +278,7 @@ function withParallelFolders<T extends Definer>(definitions: ReadonlyMap<T, Defi
     listPathPrefixes(path).flatMap(folder =>
       firstParallels.has(folder) ? [[`folder ${firstParallels.get(folder)}`, folder] as const] : [],
     )
-  return new Map(
-    Array.from(definitions, ([deployment, pairs]) => [deployment, new Map([...pairs, ...defineFolders(deployment)])]),
-  )
+  return new Map(Array.from(definitions, ([target, pairs]) => [target, new Map([...pairs, ...defineFolders(target)])]))
 }
 
 /** "a/dev/x" and "a/prod/x" to "a/dev" and "a/prod"; none if more than this one step differs. */

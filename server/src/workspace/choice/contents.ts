@@ -1,4 +1,4 @@
-/** What a deployment contains, as far as the choice of deployments needs it. */
+/** What a target contains, as far as the choice of targets needs it. */
 
 import { csiDriverReads } from '../../analyzers/csi-driver/reads.ts'
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
@@ -8,11 +8,11 @@ import type { Reads } from '../../analyzers/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { isChart } from '../charts/chart-deployment.ts'
+import { isChart } from '../charts/chart-target.ts'
 import { getClusterPart } from '../cluster.ts'
-import type { Deployment } from '../deployment.ts'
-import { isApplied } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
+import type { Target } from '../target.ts'
+import { isApplied } from '../target.ts'
 
 /** The namespace of an object that can be applied to any. */
 export const ANYWHERE = ''
@@ -21,19 +21,19 @@ export const canBeSameNamespace = (a: string, b: string): boolean =>
   a === b || [a, b].some(namespace => namespace === ANYWHERE || hasPlaceholder(namespace))
 
 /** Without what is switched off, and with the objects in the strings of others. */
-export const appliedObjects = memoizeByObject((deployment: Deployment): KubernetesObject[] => [
-  ...deployment.resources.flatMap(resource => (isApplied(resource, deployment) ? resource.object : [])),
-  ...(deployment.embedded ?? []),
+export const appliedObjects = memoizeByObject((target: Target): KubernetesObject[] => [
+  ...target.resources.flatMap(resource => (isApplied(resource, target) ? resource.object : [])),
+  ...(target.embedded ?? []),
 ])
 
 /** The namespace of a release is only assumed, unless the user has set it. */
-export function findDeployedNamespace(object: KubernetesObject, deployment: Deployment): string {
+export function findDeployedNamespace(object: KubernetesObject, target: Target): string {
   const { namespace } = readObjectName(object)
-  return isAssumedNamespace(namespace, deployment) || hasPlaceholder(namespace) ? ANYWHERE : namespace
+  return isAssumedNamespace(namespace, target) || hasPlaceholder(namespace) ? ANYWHERE : namespace
 }
 
-export const isAssumedNamespace = (namespace: string, deployment: Deployment): boolean =>
-  isChart(deployment) && !deployment.hasOwnNamespace && namespace === deployment.namespace
+export const isAssumedNamespace = (namespace: string, target: Target): boolean =>
+  isChart(target) && !target.hasOwnNamespace && namespace === target.namespace
 
 export const READS: Partial<Record<AnalyzerId, Reads>> = {
   rbac: rbacReads,

@@ -1,24 +1,24 @@
-/** Step 1: the deployments that nothing else includes. */
+/** Step 1: the targets that nothing else includes. */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { type ChartDeployment, isFileOfChart, toReleaseChoice } from '../charts/chart-deployment.ts'
-import type { Deployment } from '../deployment.ts'
-import { isSwitchedOn } from '../deployment.ts'
+import { type ChartTarget, isFileOfChart, toReleaseChoice } from '../charts/chart-target.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
+import type { Target } from '../target.ts'
+import { isSwitchedOn } from '../target.ts'
 import { withIncludedKustomizations } from './included.ts'
 import { withMissingAccount } from './missing-account.ts'
 import type { Query } from './query.ts'
 import { renderChartsFor } from './rendered-charts.ts'
 import { preloadObjects } from './subjects.ts'
 
-export interface ListedDeployments {
+export interface ListedTargets {
   /** All that are built, and a release of each chart that can matter to the question. */
-  deployments: readonly Deployment[]
+  targets: readonly Target[]
   /** Those of an option, of the picker, or of a file that is given alone. */
-  selected: readonly Deployment[]
+  selected: readonly Target[]
   /** The path of the file that is open in an editor. */
   openFile: string | undefined
 }
@@ -27,15 +27,11 @@ export interface ListedDeployments {
  * Lists what a question can be about. Kustomizations and plain files are always built, but only the charts that can
  * matter are rendered. The open file is switched on if its kustomization or the values leave it out.
  */
-export function* listDeploymentsFor(
-  snapshot: Snapshot,
-  query: Query,
-  options: ExplainOptions,
-): Task<ListedDeployments> {
-  const { charts, includedCharts, ...withoutCharts } = yield* snapshot.deployments()
+export function* listTargetsFor(snapshot: Snapshot, query: Query, options: ExplainOptions): Task<ListedTargets> {
+  const { charts, includedCharts, ...withoutCharts } = yield* snapshot.targets()
   const openFile = options.openFile === undefined ? undefined : resolvePath(options.openFile)
-  const outermost = withoutCharts.built.map(deployment =>
-    openFile !== undefined && deployment.files.has(openFile) ? withOpenFile(deployment)(openFile) : deployment,
+  const outermost = withoutCharts.built.map(target =>
+    openFile !== undefined && target.files.has(openFile) ? withOpenFile(target)(openFile) : target,
   )
   yield* preloadObjects(withoutCharts.built)
   const isSelected = createSelectionTest(snapshot, options)
@@ -50,47 +46,46 @@ export function* listDeploymentsFor(
     needed: [...selectedCharts, ...openCharts],
     isNarrowed: hasSelection || built.some(({ files }) => openFile !== undefined && files.has(openFile)),
   })
-  const deployments = [...built, ...(yield* mapTask(releases, release => withOpenTemplate(release, openFile)))]
-  if (hasSelection) return { deployments, selected: deployments.filter(isSelected), openFile }
-  const search = { deployments, includedCharts, choice, nameOf: snapshot.nameOf }
-  return { deployments: yield* withMissingAccount(query, search), selected: [], openFile }
+  const targets = [...built, ...(yield* mapTask(releases, release => withOpenTemplate(release, openFile)))]
+  if (hasSelection) return { targets, selected: targets.filter(isSelected), openFile }
+  const search = { targets, includedCharts, choice, nameOf: snapshot.nameOf }
+  return { targets: yield* withMissingAccount(query, search), selected: [], openFile }
 }
 
-type SelectionTest = (deployment: Pick<Deployment, 'source' | 'path' | 'files'>) => boolean
+type SelectionTest = (target: Pick<Target, 'source' | 'path' | 'files'>) => boolean
 
 /**
- * Tests whether the user has selected a deployment: by its name, by options such as --helm, by passing the output of a
+ * Tests whether the user has selected a target: by its name, by options such as --helm, by passing the output of a
  * build, or by giving a single file.
  */
-function createSelectionTest(snapshot: Snapshot, { deployment }: ExplainOptions): SelectionTest {
-  const name =
-    typeof deployment === 'object' ? (deployment.name ?? deployment.helm ?? deployment.kustomize) : deployment
+function createSelectionTest(snapshot: Snapshot, { target }: ExplainOptions): SelectionTest {
+  const name = typeof target === 'object' ? (target.name ?? target.helm ?? target.kustomize) : target
   if (name !== undefined) return ({ path }) => path === folderPath(name) || snapshot.nameOf(path) === name
   const { settings, files } = snapshot
   if (settings.input === 'options' || [...files.values()].some(({ outputOf }) => outputOf))
     return ({ source }) => source !== 'files'
   if (typeof settings.input === 'object') {
     const path = resolvePath(settings.input.file)
-    return deployment => deployment.files.has(path)
+    return target => target.files.has(path)
   }
   return () => settings.input === undefined && files.size === 1
 }
 
 /** Whoever edits a file that is switched off wants answers with it. */
-const withOpenFile = memoizeByObject((deployment: Deployment) =>
-  memoizeLast((path: string): Deployment => {
-    const parts = deployment.resources.flatMap(({ object, optional }) =>
+const withOpenFile = memoizeByObject((target: Target) =>
+  memoizeLast((path: string): Target => {
+    const parts = target.resources.flatMap(({ object, optional }) =>
       optional !== undefined && resolvePath(object.uri) === path ? optional : [],
     )
-    return parts.length === 0 && isSwitchedOn(deployment)
-      ? deployment
-      : { ...deployment, isSwitchedOff: false, openParts: [...new Set(parts)] }
+    return parts.length === 0 && isSwitchedOn(target)
+      ? target
+      : { ...target, isSwitchedOff: false, openParts: [...new Set(parts)] }
   }),
 )
 
 /** The same for a template that the values switch off. */
-function* withOpenTemplate(release: ChartDeployment, openFile: string | undefined): Task<Deployment> {
+function* withOpenTemplate(release: ChartTarget, openFile: string | undefined): Task<Target> {
   const template = release.silent.find(({ path }) => path === openFile)
   const switched = template && (yield* release.withTemplate(template))
-  return switched?.deployment ?? release
+  return switched?.target ?? release
 }

@@ -1,4 +1,4 @@
-/** Which network policies of a deployment can select an end of a connection. */
+/** Which network policies of a target can select an end of a connection. */
 
 import { canSelectLabels, requiresLabel } from '../../analyzers/network-policy/reads.ts'
 import type { Subject } from '../../analyzers/reads.ts'
@@ -7,9 +7,9 @@ import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
-import { isChart } from '../charts/chart-deployment.ts'
+import { isChart } from '../charts/chart-target.ts'
 import { getClusterPart } from '../cluster.ts'
-import type { Deployment } from '../deployment.ts'
+import type { Target } from '../target.ts'
 import { ANYWHERE, appliedObjects, canBeSameNamespace, findDeployedNamespace } from './contents.ts'
 import { type DeclaredSubject, findMatches, listDeclaredSubjects } from './subjects.ts'
 
@@ -19,36 +19,33 @@ export interface EndPods {
   namespaces: readonly string[]
   /** The labels of each workload that can be meant; none if they are not known. */
   labels: readonly Labels[]
-  /** Those of the deployments that have the end. */
-  deployments: readonly Deployment[]
+  /** Those of the targets that have the end. */
+  targets: readonly Target[]
 }
 
 /**
  * Collects the namespaces and labels that one end of a connection can have. A Service is represented by the pods that
  * it selects.
  */
-export function describeEnd(subject: Subject, deployments: readonly Deployment[]): EndPods {
-  const containing = deployments.filter(deployment => findMatches(subject, deployment).length > 0)
-  const matches = containing.flatMap(deployment => findMatches(subject, deployment))
+export function describeEnd(subject: Subject, targets: readonly Target[]): EndPods {
+  const containing = targets.filter(target => findMatches(subject, target).length > 0)
+  const matches = containing.flatMap(target => findMatches(subject, target))
   const namespaces = subject.namespace === undefined ? matches.map(({ namespace }) => namespace) : [subject.namespace]
   const workloads = matches.some(({ labels }) => labels)
     ? matches
-    : matches.flatMap(service => podsOfService(service, deployments))
+    : matches.flatMap(service => podsOfService(service, targets))
   return {
     namespaces: namespaces.length > 0 ? namespaces : [ANYWHERE],
     labels: subject.labels
       ? [new Map(Object.entries(subject.labels))]
       : workloads.flatMap(({ labels }) => (labels ? [labels] : [])),
-    deployments: containing,
+    targets: containing,
   }
 }
 
-export function podsOfService(
-  { selector, namespace }: DeclaredSubject,
-  deployments: readonly Deployment[],
-): DeclaredSubject[] {
+export function podsOfService({ selector, namespace }: DeclaredSubject, targets: readonly Target[]): DeclaredSubject[] {
   if (!selector || selector.size === 0) return []
-  return deployments
+  return targets
     .flatMap(listDeclaredSubjects)
     .filter(
       pods =>
@@ -57,31 +54,26 @@ export function podsOfService(
     )
 }
 
-export const listNetworkPolicies = memoizeByObject((deployment: Deployment): KubernetesObject[] =>
-  appliedObjects(deployment).filter(
+export const listNetworkPolicies = memoizeByObject((target: Target): KubernetesObject[] =>
+  appliedObjects(target).filter(
     object => NETWORK_POLICY_KINDS.includes(object.kind ?? '') || getClusterPart(object).otherPolicies.length > 0,
   ),
 )
 
 /** Whether the files put a policy into one of these namespaces. */
-export const isInNamespace = (
-  policy: KubernetesObject,
-  namespaces: readonly string[],
-  deployment: Deployment,
-): boolean =>
-  findDeployedNamespace(policy, deployment) !== ANYWHERE &&
-  namespaces.includes(findDeployedNamespace(policy, deployment))
+export const isInNamespace = (policy: KubernetesObject, namespaces: readonly string[], target: Target): boolean =>
+  findDeployedNamespace(policy, target) !== ANYWHERE && namespaces.includes(findDeployedNamespace(policy, target))
 
 /**
  * Whether a policy can select the pods at one end of a connection. A policy without a namespace can be in any. But most
  * charts have policies, so one of them only counts for pods whose labels it names.
  */
-export function canSelectEnd(policy: KubernetesObject, end: EndPods, deployment: Deployment): boolean {
+export function canSelectEnd(policy: KubernetesObject, end: EndPods, target: Target): boolean {
   if (!policy.memo(isNamespaced) || policy.kind === 'GlobalNetworkPolicy') return true
-  const namespace = findDeployedNamespace(policy, deployment)
+  const namespace = findDeployedNamespace(policy, target)
   if (!end.namespaces.some(place => canBeSameNamespace(place, namespace))) return false
   const isMet = (labels: Labels) => canSelectLabels(policy, labels)
-  if (isChart(deployment) && namespace === ANYWHERE && !end.deployments.includes(deployment))
+  if (isChart(target) && namespace === ANYWHERE && !end.targets.includes(target))
     return requiresLabel(policy) && end.labels.some(isMet)
   return end.labels.length === 0 || end.labels.some(isMet)
 }

@@ -1,4 +1,4 @@
-/** What a question names, and which deployments have it. */
+/** What a question names, and which targets have it. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { Subject } from '../../analyzers/reads.ts'
@@ -7,10 +7,10 @@ import type { Request } from '../../api/request.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
 import { formatIp, parseIp } from '../../kubernetes/ip.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type ChartDeployment, isChart } from '../charts/chart-deployment.ts'
+import { type ChartTarget, isChart } from '../charts/chart-target.ts'
 import { getClusterPart } from '../cluster.ts'
-import type { Deployment } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
+import type { Target } from '../target.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
 import { canSelectEnd, describeEnd, listNetworkPolicies } from './policies.ts'
 import { findMatches } from './subjects.ts'
@@ -33,25 +33,23 @@ export const isAboutEverything = ({ analyzer, subjects, request }: Query): boole
 /** A service account or pods. Their names and namespaces come from manifests, unlike those of people. */
 export const isProgram = ({ type }: Subject): boolean => type === 'account' || type === 'pods'
 
-export const hasAnySubject = (deployment: Deployment, { subjects }: Query): boolean =>
-  subjects.some(subject => hasSubject(deployment, subject))
+export const hasAnySubject = (target: Target, { subjects }: Query): boolean =>
+  subjects.some(subject => hasSubject(target, subject))
 
-export const hasSubject = (deployment: Deployment, subject: Subject): boolean =>
-  findMatches(subject, deployment).length > 0 || (isChart(deployment) && isSelectedByLabels(subject, deployment))
+export const hasSubject = (target: Target, subject: Subject): boolean =>
+  findMatches(subject, target).length > 0 || (isChart(target) && isSelectedByLabels(subject, target))
 
-/** Whether a binding of the deployment names this account. */
-export function bindsAccount(deployment: Deployment, subject: Subject): boolean {
-  return subject.type === 'account' && findMatches(subject, deployment).some(({ isBound }) => isBound)
+/** Whether a binding of the target names this account. */
+export function bindsAccount(target: Target, subject: Subject): boolean {
+  return subject.type === 'account' && findMatches(subject, target).some(({ isBound }) => isBound)
 }
 
 /** Whether the files say that the subject is in its namespace. The namespace of a release is only assumed. */
-export const hasInWrittenNamespace = (deployment: Deployment, subject: Subject): boolean =>
-  findMatches(subject, deployment).some(
-    ({ namespace }) => namespace !== ANYWHERE && !isAssumedNamespace(namespace, deployment),
-  )
+export const hasInWrittenNamespace = (target: Target, subject: Subject): boolean =>
+  findMatches(subject, target).some(({ namespace }) => namespace !== ANYWHERE && !isAssumedNamespace(namespace, target))
 
 /** Pods that a controller starts are in no template. If a policy of a chart selects their labels, they belong to that chart. */
-export function isSelectedByLabels(subject: Subject, chart: ChartDeployment): boolean {
+export function isSelectedByLabels(subject: Subject, chart: ChartTarget): boolean {
   if (subject.type !== 'pods' || subject.labels === undefined) return false
   const end = describeEnd(subject, [])
   return listNetworkPolicies(chart).some(
@@ -60,7 +58,7 @@ export function isSelectedByLabels(subject: Subject, chart: ChartDeployment): bo
 }
 
 /** Whether a gap, such as a remote chart, installs into the namespace of an account or an end. */
-export function mayHaveSubject({ gaps }: Deployment, subject: Subject): boolean {
+export function mayHaveSubject({ gaps }: Target, subject: Subject): boolean {
   const { type, namespace } = subject
   if (!isProgram(subject) || namespace === undefined) return false
   const kinds =
@@ -77,7 +75,7 @@ export function mayHaveSubject({ gaps }: Deployment, subject: Subject): boolean 
  * Adds the objects that have an address of the request to its subjects. An end that is an address can be a Service, or a
  * pod that was exported from a cluster.
  */
-export function withAddressesResolved(query: Query, deployments: readonly Deployment[]): Query {
+export function withAddressesResolved(query: Query, targets: readonly Target[]): Query {
   const { request } = query
   const parsed =
     request && 'from' in request
@@ -93,7 +91,7 @@ export function withAddressesResolved(query: Query, deployments: readonly Deploy
     ]
     return ownAddresses.some(address => addresses.includes(formatIp(address)))
   }
-  const owners = deployments
+  const owners = targets
     .flatMap(appliedObjects)
     .filter(object => (object.kind === 'Service' || object.kind === 'Pod') && hasAddress(object))
   const subjects = owners.map(

@@ -1,38 +1,38 @@
-/** Step 3: which of the chosen deployments are asked, and which others can join them. */
+/** Step 3: which of the chosen targets are asked, and which others can join them. */
 
 import type { Subject } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { compareChartVersions } from '../../helm/chart.ts'
-import { isChart } from '../charts/chart-deployment.ts'
-import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
+import { isChart } from '../charts/chart-target.ts'
 import { isClusterServiceVersion } from '../operator-bundles.ts'
+import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
 import { createRepetitionTest } from './conflicts.ts'
 import { appliedObjects } from './contents.ts'
-import type { ListedDeployments } from './list.ts'
+import type { ListedTargets } from './list.ts'
 import { bindsAccount, hasInWrittenNamespace, hasSubject, mayHaveSubject, type Query } from './query.ts'
 import { createReadTest, createRelevanceTest } from './relevance.ts'
 
 export interface Ranking {
   /** Each cluster has at least one of them. */
-  winners: readonly Deployment[]
+  winners: readonly Target[]
   /** They were not chosen and have not lost. Those that are relevant join a winner. */
-  others: readonly Deployment[]
+  others: readonly Target[]
   /** If there are any, each cluster has one of them too. They contain the open file. */
-  required: readonly Deployment[]
+  required: readonly Target[]
   /** Entry points that have the account, but no binding for it. The winners bind it, and join each of them. */
-  joinedEntryPoints: readonly Deployment[]
+  joinedEntryPoints: readonly Target[]
 }
 
 /**
- * Sorts out the chosen deployments that must not change the verdict: what no entry point applies, plain copies of a
- * built source, and older versions of a chart. A deployment with the open file never loses.
+ * Sorts out the chosen targets that must not change the verdict: what no entry point applies, plain copies of a
+ * built source, and older versions of a chart. A target with the open file never loses.
  */
-export function rankDeployments(listed: ListedDeployments, chosen: readonly Deployment[], query: Query): Ranking {
-  const joinable = listed.deployments.filter(deployment => isSwitchedOn(deployment) && !isEntryPoint(deployment))
+export function rankTargets(listed: ListedTargets, chosen: readonly Target[], query: Query): Ranking {
+  const joinable = listed.targets.filter(target => isSwitchedOn(target) && !isEntryPoint(target))
   const others = without(joinable, chosen)
   if (listed.selected.length > 0) return { winners: chosen, others, required: [], joinedEntryPoints: [] }
 
-  const hasOpenFile = ({ files }: Deployment) => files.has(listed.openFile ?? '')
+  const hasOpenFile = ({ files }: Target) => files.has(listed.openFile ?? '')
   // Plain files only lose to another source, so among themselves the others only matter if one has the open file.
   const canOthersMatter = joinable.some(({ source }) => source !== 'files') || others.some(hasOpenFile)
   const concerned = canOthersMatter ? [...chosen, ...findRelevant(others, chosen, query)] : chosen
@@ -43,15 +43,15 @@ export function rankDeployments(listed: ListedDeployments, chosen: readonly Depl
   return { winners: without(chosen, allLosers), others: without(others, allLosers), required, joinedEntryPoints }
 }
 
-/** Those of `others` that add something to an answer about the chosen deployments. */
-export function findRelevant(others: readonly Deployment[], chosen: readonly Deployment[], query: Query): Deployment[] {
+/** Those of `others` that add something to an answer about the chosen targets. */
+export function findRelevant(others: readonly Target[], chosen: readonly Target[], query: Query): Target[] {
   if (chosen.length === 0 || others.length === 0) return []
   return others.filter(createRelevanceTest(query, createReadTest([...chosen, ...others], query)))
 }
 
-export function without(deployments: readonly Deployment[], excluded: readonly Deployment[]): Deployment[] {
+export function without(targets: readonly Target[], excluded: readonly Target[]): Target[] {
   const isExcluded = new Set(excluded)
-  return deployments.filter(deployment => !isExcluded.has(deployment))
+  return targets.filter(target => !isExcluded.has(target))
 }
 
 /**
@@ -59,10 +59,10 @@ export function without(deployments: readonly Deployment[], excluded: readonly D
  * it has something that they lack.
  */
 function compareSources(
-  chosen: readonly Deployment[],
-  required: readonly Deployment[],
+  chosen: readonly Target[],
+  required: readonly Target[],
   { analyzer, subjects, request }: Query,
-): { losers: readonly Deployment[]; joinedEntryPoints?: readonly Deployment[] } {
+): { losers: readonly Target[]; joinedEntryPoints?: readonly Target[] } {
   const entryPoints = chosen.filter(isEntryPoint)
   const rest = without(chosen, entryPoints)
   if (entryPoints.length === 0 || rest.length === 0) return { losers: [] }
@@ -81,35 +81,31 @@ function compareSources(
 }
 
 /** Whether an entry point has an account, and only the rest binds it. A script often applies such a binding. */
-export function isOnlyBoundIn(
-  rest: readonly Deployment[],
-  entryPoints: readonly Deployment[],
-  account: Subject,
-): boolean {
+export function isOnlyBoundIn(rest: readonly Target[], entryPoints: readonly Target[], account: Subject): boolean {
   return (
     entryPoints.some(entryPoint => hasSubject(entryPoint, account)) &&
     !entryPoints.some(entryPoint => bindsAccount(entryPoint, account)) &&
-    rest.some(deployment => bindsAccount(deployment, account) && hasInWrittenNamespace(deployment, account))
+    rest.some(target => bindsAccount(target, account) && hasInWrittenNamespace(target, account))
   )
 }
 
 /** Whether only the rest has a subject. Against a gap that may have it, a namespace that is only assumed is too weak. */
-function isOnlyKnownIn(rest: readonly Deployment[], entryPoints: readonly Deployment[], subject: Subject): boolean {
+function isOnlyKnownIn(rest: readonly Target[], entryPoints: readonly Target[], subject: Subject): boolean {
   if (entryPoints.some(entryPoint => hasSubject(entryPoint, subject))) return false
   const has = entryPoints.some(entryPoint => mayHaveSubject(entryPoint, subject)) ? hasInWrittenNamespace : hasSubject
-  return rest.some(deployment => has(deployment, subject))
+  return rest.some(target => has(target, subject))
 }
 
 /** Plain files with the objects of a kustomization or chart are usually its output, or a test of it. */
-function findPlainCopies(concerned: readonly Deployment[]): Deployment[] {
+function findPlainCopies(concerned: readonly Target[]): Target[] {
   const sources = concerned.filter(({ source }) => source === 'kustomization' || source === 'chart')
   if (sources.length === 0) return []
   const repeats = createRepetitionTest(sources)
-  return concerned.filter(deployment => deployment.source === 'files' && repeats(deployment))
+  return concerned.filter(target => target.source === 'files' && repeats(target))
 }
 
 /** Some repositories keep a folder for each release of their chart. */
-function findOlderCharts(concerned: readonly Deployment[]): Deployment[] {
+function findOlderCharts(concerned: readonly Target[]): Target[] {
   const byName = groupBy(concerned.filter(isChart), ({ chart }) => chart.name)
   return [...byName.values()].flatMap(releases =>
     releases.filter(({ chart }) => releases.some(newer => compareChartVersions(newer.chart, chart) > 0)),
@@ -117,9 +113,9 @@ function findOlderCharts(concerned: readonly Deployment[]): Deployment[] {
 }
 
 /** A kustomization with a ClusterServiceVersion is the input of an OLM bundle. It loses to another one that binds the account. */
-function findBundleInputs(chosen: readonly Deployment[], { subjects }: Query): Deployment[] {
+function findBundleInputs(chosen: readonly Target[], { subjects }: Query): Target[] {
   const kustomizations = chosen.filter(({ source }) => source === 'kustomization')
-  const inputs = kustomizations.filter(deployment => appliedObjects(deployment).some(isClusterServiceVersion))
-  const hasBinding = (deployment: Deployment) => subjects.some(subject => bindsAccount(deployment, subject))
+  const inputs = kustomizations.filter(target => appliedObjects(target).some(isClusterServiceVersion))
+  const hasBinding = (target: Target) => subjects.some(subject => bindsAccount(target, subject))
   return without(kustomizations, inputs).some(hasBinding) ? inputs : []
 }

@@ -1,33 +1,33 @@
-/** Finds the deployments that add something to a cluster. Target selection and the diff share this search. */
+/** Finds the targets that add something to a cluster. Target selection and the diff share this search. */
 
 import type { Subject } from '../../analyzers/reads.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
-import type { Deployment } from '../deployment.ts'
+import type { ChartTarget, InstallableChart, ReleaseChoice } from '../charts/chart-target.ts'
+import type { Target } from '../target.ts'
 import { deployForSubjects, inOtherNamespace } from './releases.ts'
 
 export interface RelatedSearch<Test> {
   charts: readonly InstallableChart[]
   /** The candidates that are built already. */
-  built: readonly Deployment[]
+  built: readonly Target[]
   /** The kinds that can make a chart related. */
   kinds: readonly string[]
   /** They tell the namespace of a release. */
   subjects: readonly Subject[]
   choice: ReleaseChoice
   /** Creates the test for a candidate. It gets all candidates, because a role in one can aggregate a role in another. */
-  createTest(candidates: readonly Deployment[]): Test
+  createTest(candidates: readonly Target[]): Test
 }
 
 interface Related<Test> {
-  built: Deployment[]
-  releases: ChartDeployment[]
+  built: Target[]
+  releases: ChartTarget[]
   /** undefined if there was no candidate. */
   test: Test | undefined
 }
 
 /** Tests each candidate. Of a chart, only the objects of `kinds` are tested, and a related chart is then rendered in full. */
-export function* findRelated<Test extends { isRelated(candidate: Deployment): boolean }>(
+export function* findRelated<Test extends { isRelated(candidate: Target): boolean }>(
   search: RelatedSearch<Test>,
 ): Task<Related<Test>> {
   const { built, subjects, choice } = search
@@ -41,7 +41,7 @@ export function* findRelated<Test extends { isRelated(candidate: Deployment): bo
 
 /** For each chart, a default release with only the objects of those kinds. */
 function* renderKinds({ charts, kinds, subjects, choice }: RelatedSearch<unknown>) {
-  const releases = new Map<InstallableChart, ChartDeployment>()
+  const releases = new Map<InstallableChart, ChartTarget>()
   for (const chart of kinds.length > 0 ? charts : []) {
     releases.set(chart, yield* chart.deploy({ ...inOtherNamespace(chart, subjects, choice), onlyKinds: kinds }))
   }

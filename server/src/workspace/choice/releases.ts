@@ -13,7 +13,7 @@ import { isNamedSubject } from '../../analyzers/reads.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
-import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
+import type { ChartTarget, InstallableChart, ReleaseChoice } from '../charts/chart-target.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { listPolicyKinds } from './contents.ts'
 import { listNetworkPolicies } from './policies.ts'
@@ -23,7 +23,7 @@ import { findMatchesInAnyNamespace, listDeclaredSubjects, listPossibleNames } fr
 /** A release name that shows where templates put theirs. It is short, because they cut names at 63 characters. */
 const PROBE = 'zq0x'
 
-const countSubjects = (release: ChartDeployment, subjects: readonly Subject[]): number =>
+const countSubjects = (release: ChartTarget, subjects: readonly Subject[]): number =>
   subjects.filter(subject => hasSubject(release, subject)).length
 
 /** Users and groups are named by people, and not after a release. */
@@ -38,7 +38,7 @@ export function* chooseReleases(
   subjects: readonly Subject[],
   choice: ReleaseChoice,
   isKnown: (subject: Subject) => boolean,
-): Task<ChartDeployment[]> {
+): Task<ChartTarget[]> {
   const named = subjects.filter(isNamedSubject)
   const defaults = yield* mapTask(charts, chart => deployForSubjects(chart, subjects, choice))
   const missing = named
@@ -73,10 +73,10 @@ export function* chooseReleases(
  */
 function* findAlternativeRelease(
   chart: InstallableChart,
-  release: ChartDeployment,
+  release: ChartTarget,
   { missing, subjects }: { missing: readonly Subject[]; subjects: readonly Subject[] },
   choice: ReleaseChoice,
-): Task<ChartDeployment[]> {
+): Task<ChartTarget[]> {
   const inRelease = missing.find(subject => hasSubject(release, subject))
   const otherEnd = missing.find(subject => !hasSubject(release, subject))
   if (!inRelease || !otherEnd) return []
@@ -102,9 +102,9 @@ export function* chooseRelease(
   chart: InstallableChart,
   subjects: readonly Subject[],
   choice: ReleaseChoice,
-): Task<ChartDeployment> {
+): Task<ChartTarget> {
   const { withDefaultValues, components, kinds, switches } = yield* searchSwitches(chart, subjects, choice)
-  const compare = (a: ChartDeployment, b: ChartDeployment, counted = subjects) =>
+  const compare = (a: ChartTarget, b: ChartTarget, counted = subjects) =>
     countSubjects(b, counted) - countSubjects(a, counted) || a.release.length - b.release.length
   const switchedOn = yield* mapTask(switches, function* (set) {
     // Most switches are for other components, which the few templates of these kinds already show.
@@ -157,14 +157,14 @@ function* findNamedRelease(
   chart: InstallableChart,
   subjects: readonly Subject[],
   choice: ReleaseChoice,
-): Task<ChartDeployment> {
+): Task<ChartTarget> {
   const byDefault = yield* deployForSubjects(chart, subjects, choice)
   const named = subjects.filter(canBeNamedAfterRelease)
   const defaultCount = countSubjects(byDefault, named)
   if (chart.definition.release !== undefined || defaultCount === named.length) return byDefault
   const probe = yield* chart.deploy({ ...choice, release: PROBE, namespace: undefined })
   const missing = named.filter(subject => !hasSubject(byDefault, subject))
-  let withLabel: ChartDeployment | undefined
+  let withLabel: ChartTarget | undefined
   for (const name of listReleaseNames(named, byDefault, probe)) {
     const release = yield* deployForSubjects(chart, subjects, { ...choice, release: name })
     const count = countSubjects(release, named)
@@ -179,7 +179,7 @@ function* findNamedRelease(
  * The names to try: those that both subjects tell, then those to which the chart adds a part, then the rest. In each group, the
  * shortest comes first.
  */
-function listReleaseNames(subjects: readonly Subject[], byDefault: ChartDeployment, probe: ChartDeployment): string[] {
+function listReleaseNames(subjects: readonly Subject[], byDefault: ChartTarget, probe: ChartTarget): string[] {
   const namesBySubject = new Map(subjects.map(subject => [subject, readReleaseNames(subject, probe)]))
   const byLength = (names: readonly string[]) => names.toSorted((a, b) => a.length - b.length)
   const [ofFirst = [], ofSecond = []] = namesBySubject.values()
@@ -194,7 +194,7 @@ function listReleaseNames(subjects: readonly Subject[], byDefault: ChartDeployme
 }
 
 /** "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not. "my-shop-web" is. */
-function isMisspelled({ name }: Subject, byDefault: ChartDeployment): boolean {
+function isMisspelled({ name }: Subject, byDefault: ChartTarget): boolean {
   if (name === undefined) return false
   const defaultNames = listDeclaredSubjects(byDefault).map(declared => declared.name)
   if (defaultNames.includes(name)) return true
@@ -203,7 +203,7 @@ function isMisspelled({ name }: Subject, byDefault: ChartDeployment): boolean {
 }
 
 /** The release names that would give an object of the chart the name or a label of the subject. */
-function readReleaseNames(subject: Subject, probe: ChartDeployment, isCounted = (_probed: string) => true): string[] {
+function readReleaseNames(subject: Subject, probe: ChartTarget, isCounted = (_probed: string) => true): string[] {
   const { chart } = probe
   // The helper that "helm create" writes leaves out the name of the chart if the release has it already.
   const readNames = (text: string, probed: string) => [
@@ -236,7 +236,7 @@ function readReleaseName(text: string, probed: string): string[] {
 }
 
 /** Pods that a controller starts are in no template, but have labels of the release: "release=blog". */
-const hasReleaseLabel = (release: ChartDeployment, { labels = {} }: Subject, probe: ChartDeployment): boolean =>
+const hasReleaseLabel = (release: ChartTarget, { labels = {} }: Subject, probe: ChartTarget): boolean =>
   Object.entries(labels).some(
     ([key, value]) =>
       listDeclaredSubjects(probe).some(declared => declared.labels?.get(key)?.includes(PROBE)) &&
@@ -252,7 +252,7 @@ export function* deployForSubjects(
   chart: InstallableChart,
   subjects: readonly Subject[],
   choice: ReleaseChoice,
-): Task<ChartDeployment> {
+): Task<ChartTarget> {
   if (choice.namespace !== undefined) return yield* chart.deploy(choice)
   const isPerson = subjects.some(({ type }) => type === 'user')
   const namespace = subjects.find(subject => subject.namespace && (isProgram(subject) || isPerson))?.namespace
@@ -269,7 +269,7 @@ export function* deployForSubjects(
   return hasNetworkPolicyIn(namespace, policies) ? yield* chart.deploy(elsewhere) : release
 }
 
-const hasNetworkPolicyIn = (namespace: string, release: ChartDeployment): boolean =>
+const hasNetworkPolicyIn = (namespace: string, release: ChartTarget): boolean =>
   listNetworkPolicies(release).some(policy => readObjectName(policy).namespace === namespace)
 
 /** A release in a namespace that the question does not name. What it has in one that is named, the chart has written. */

@@ -1,4 +1,4 @@
-/** What a deployment adds to an answer: an end, a policy that can select one, a binding that applies, or what these refer to. */
+/** What a target adds to an answer: an end, a policy that can select one, a binding that applies, or what these refer to. */
 
 import { STORAGE_KINDS } from '../../analyzers/csi-driver/reads.ts'
 import { listReferredKinds } from '../../analyzers/network-policy/reads.ts'
@@ -10,8 +10,8 @@ import type { Gap } from '../../cluster/gap.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
-import type { Deployment } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
+import type { Target } from '../target.ts'
 import type { ReadTest } from './conflicts.ts'
 import { ANYWHERE, appliedObjects, canBeSameNamespace, isKindRead, listPolicyKinds } from './contents.ts'
 import { canSelectEnd, describeEnd, listNetworkPolicies, podsOfService } from './policies.ts'
@@ -25,34 +25,33 @@ import {
 } from './subjects.ts'
 
 /**
- * Tests whether a deployment adds something to an answer: it has a subject, an object that the answer reads, or a gap
+ * Tests whether a target adds something to an answer: it has a subject, an object that the answer reads, or a gap
  * that is in every cluster.
  */
-export function createRelevanceTest(query: Query, isRead: ReadTest): (deployment: Deployment) => boolean {
+export function createRelevanceTest(query: Query, isRead: ReadTest): (target: Target) => boolean {
   const kinds = listPolicyKinds(query.analyzer)
-  return deployment =>
-    hasAnySubject(deployment, query) ||
-    appliedObjects(deployment).some(object => isRead(object, deployment)) ||
-    deployment.gaps.some(gap => isInEveryCluster(gap) && canScopeHold(gap.scope, { kinds }))
+  return target =>
+    hasAnySubject(target, query) ||
+    appliedObjects(target).some(object => isRead(object, target)) ||
+    target.gaps.some(gap => isInEveryCluster(gap) && canScopeHold(gap.scope, { kinds }))
 }
 
-/** What a rule generates, or a limit has left out, can be about the objects of any other deployment. */
+/** What a rule generates, or a limit has left out, can be about the objects of any other target. */
 const isInEveryCluster = ({ cause, scope }: Gap): boolean =>
   cause.type === 'generation' || cause.type === 'limit' || (cause.type === 'unread' && scope.namespaces.type === 'all')
 
-/** Tests whether the answer to a query reads an object, if these deployments are in its cluster. */
-export function createReadTest(deployments: readonly Deployment[], query: Query): ReadTest {
+/** Tests whether the answer to a query reads an object, if these targets are in its cluster. */
+export function createReadTest(targets: readonly Target[], query: Query): ReadTest {
   const { analyzer, subjects, request } = query
   if (readsAllObjects(query)) return object => isKindRead(analyzer, object)
-  const matches = subjects.flatMap(subject => deployments.flatMap(deployment => findMatches(subject, deployment)))
-  const declarations = new Set([...matches, ...matches.flatMap(service => podsOfService(service, deployments))])
+  const matches = subjects.flatMap(subject => targets.flatMap(target => findMatches(subject, target)))
+  const declarations = new Set([...matches, ...matches.flatMap(service => podsOfService(service, targets))])
   const declaresSubject = (object: KubernetesObject) =>
     object.memo(readDeclaredSubjects).some(declared => declarations.has(declared))
   if (request && 'volume' in request)
     return object => declaresSubject(object) || STORAGE_KINDS.includes(object.kind ?? '')
-  const isPolicyRead =
-    analyzer === 'rbac' ? createRbacTest(deployments, query) : createConnectionTest(deployments, subjects)
-  return (object, deployment) => declaresSubject(object) || isPolicyRead(object, deployment)
+  const isPolicyRead = analyzer === 'rbac' ? createRbacTest(targets, query) : createConnectionTest(targets, subjects)
+  return (object, target) => declaresSubject(object) || isPolicyRead(object, target)
 }
 
 /** A list reads all objects of its kinds, unless it has the permissions of one user. */
@@ -60,13 +59,13 @@ export const readsAllObjects = ({ analyzer, subjects, request }: Query): boolean
   request === undefined && !(analyzer === 'rbac' && subjects.some(isNamedSubject))
 
 /** An answer of RBAC reads a binding for its user, a role that is bound or aggregated, and the object that the request writes. */
-function createRbacTest(deployments: readonly Deployment[], query: Query): ReadTest {
+function createRbacTest(targets: readonly Target[], query: Query): ReadTest {
   const { request } = query
   const isBindingForUser = createBindingTest(query)
-  const bindings = deployments.flatMap(listBindings).filter(isBindingForUser)
+  const bindings = targets.flatMap(listBindings).filter(isBindingForUser)
   const apiRequest = request && 'verb' in request ? request : undefined
   const roleNames = [...bindings.map(readRoleName), apiRequest?.body?.roleRef?.name ?? []].flat()
-  const isGranted = createRoleTest(roleNames, deployments.flatMap(listAggregatedRoles))
+  const isGranted = createRoleTest(roleNames, targets.flatMap(listAggregatedRoles))
   const namesInRequest = [apiRequest?.name, apiRequest?.body?.name].filter(Boolean)
   // Writing a role, or an object that the label-permission webhook guards, is checked against the stored one.
   const isWritten = (object: KubernetesObject) =>
@@ -98,30 +97,26 @@ export function createBindingTest({ subjects, request }: Query): (object: Kubern
   return object => isBindingObject(object) && object.memo(readDeclaredSubjects).some(isMeant)
 }
 
-export const listBindings = memoizeByObject((deployment: Deployment) =>
-  appliedObjects(deployment).filter(isBindingObject),
-)
+export const listBindings = memoizeByObject((target: Target) => appliedObjects(target).filter(isBindingObject))
 
-export const listAggregatedRoles = memoizeByObject((deployment: Deployment) =>
-  appliedObjects(deployment).filter(isAggregatedRole),
-)
+export const listAggregatedRoles = memoizeByObject((target: Target) => appliedObjects(target).filter(isAggregatedRole))
 
 /**
  * An answer about a connection reads a policy that can select an end, and what such a policy refers to, such as the
  * labels of a Namespace.
  */
-function createConnectionTest(deployments: readonly Deployment[], subjects: readonly Subject[]): ReadTest {
-  const ends = subjects.map(subject => describeEnd(subject, deployments))
-  const listSelectingPolicies = memoize((deployment: Deployment) =>
-    listNetworkPolicies(deployment).filter(policy => ends.some(end => canSelectEnd(policy, end, deployment))),
+function createConnectionTest(targets: readonly Target[], subjects: readonly Subject[]): ReadTest {
+  const ends = subjects.map(subject => describeEnd(subject, targets))
+  const listSelectingPolicies = memoize((target: Target) =>
+    listNetworkPolicies(target).filter(policy => ends.some(end => canSelectEnd(policy, end, target))),
   )
-  const policies = deployments.flatMap(deployment => listSelectingPolicies(deployment))
+  const policies = targets.flatMap(target => listSelectingPolicies(target))
   const referredKinds = policies.flatMap(listReferredKinds)
   const labelsEnd = (namespace: KubernetesObject) =>
     readLabelKeys(namespace).length > 0 &&
     ends.some(({ namespaces }) => namespaces.some(name => canBeSameNamespace(name, readObjectName(namespace).name)))
-  return (object, deployment) => {
+  return (object, target) => {
     if (object.kind === 'Namespace') return labelsEnd(object)
-    return referredKinds.includes(object.kind ?? '') || listSelectingPolicies(deployment).includes(object)
+    return referredKinds.includes(object.kind ?? '') || listSelectingPolicies(target).includes(object)
   }
 }

@@ -8,8 +8,8 @@ import type { Subject } from '../../analyzers/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
-import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
-import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
+import type { ChartTarget, InstallableChart, ReleaseChoice } from '../charts/chart-target.ts'
+import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
 import type { ReadTest } from './conflicts.ts'
 import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from './contents.ts'
 import { hasAnySubject, hasSubject, isAboutEverything, isProgram, mayHaveSubject, type Query } from './query.ts'
@@ -20,11 +20,11 @@ import { findMatches, findMatchesInAnyNamespace } from './subjects.ts'
 
 export interface ChartSearch {
   charts: readonly InstallableChart[]
-  /** The deployments that are not charts. */
-  built: readonly Deployment[]
+  /** The targets that are not charts. */
+  built: readonly Target[]
   /** The charts that are selected, or that contain the open file. */
   needed: readonly InstallableChart[]
-  /** Another deployment is selected, or contains the open file. */
+  /** Another target is selected, or contains the open file. */
   isNarrowed: boolean
 }
 
@@ -32,16 +32,13 @@ export interface ChartSearch {
  * Returns one release of each chart that can matter: the selected and open charts, those whose text mentions what the
  * question names, and those that can add a role or policy to them.
  */
-export function* renderChartsFor(query: Query, choice: ReleaseChoice, search: ChartSearch): Task<ChartDeployment[]> {
+export function* renderChartsFor(query: Query, choice: ReleaseChoice, search: ChartSearch): Task<ChartTarget[]> {
   const { charts, needed } = search
   if (charts.length === 0) return []
   const built = search.built.filter(isSwitchedOn)
   const subjects = query.subjects.map(subject => withKnownNamespace(subject, built))
   const isKnown = (subject: Subject) =>
-    built.some(
-      deployment =>
-        hasSubject(deployment, subject) || (isEntryPoint(deployment) && mayHaveSubject(deployment, subject)),
-    )
+    built.some(target => hasSubject(target, subject) || (isEntryPoint(target) && mayHaveSubject(target, subject)))
 
   const neededReleases = yield* mapTask(
     charts.filter(chart => needed.includes(chart)),
@@ -64,25 +61,25 @@ export function* renderChartsFor(query: Query, choice: ReleaseChoice, search: Ch
   return [...likelyReleases, ...relevant]
 }
 
-/** The releases of the charts that add something to an answer about these deployments. */
+/** The releases of the charts that add something to an answer about these targets. */
 function* findRelevantReleases(
   charts: readonly InstallableChart[],
-  deployments: readonly Deployment[],
+  targets: readonly Target[],
   query: Query,
   choice: ReleaseChoice,
-): Task<ChartDeployment[]> {
+): Task<ChartTarget[]> {
   const { analyzer, subjects } = query
   // Nearly every chart has a ClusterRole, and that does not make it a part of the cluster that the user has chosen.
   if (analyzer === 'rbac' && readsAllObjects(query)) return []
-  const createTest = (candidates: readonly Deployment[]) => ({
-    isRelated: createReleaseTest(query, createReadTest([...deployments, ...candidates], query)),
+  const createTest = (candidates: readonly Target[]) => ({
+    isRelated: createReleaseTest(query, createReadTest([...targets, ...candidates], query)),
   })
   const kinds = listPolicyKinds(analyzer)
   return (yield* findRelated({ charts, built: [], kinds, subjects, choice, createTest })).releases
 }
 
 /** Tests whether a release has an object that the answer reads, or binds one of its subjects. */
-function createReleaseTest(query: Query, isRead: ReadTest): (release: Deployment) => boolean {
+function createReleaseTest(query: Query, isRead: ReadTest): (release: Target) => boolean {
   const isOutsideRelease: ReadTest = (object, release) =>
     !isNamespaced(object) || findDeployedNamespace(object, release) !== ANYWHERE
   const readsByKind = readsAllObjects(query) || query.analyzer === 'csi-driver'
@@ -98,30 +95,23 @@ function createReleaseTest(query: Query, isRead: ReadTest): (release: Deployment
  * A chart has no namespace of its own. If the question names none either, and the other files have the workload in exactly
  * one, the chart is installed there. In "default", its copy of the workload would escape the policies of those files.
  */
-function withKnownNamespace(subject: Subject, built: readonly Deployment[]): Subject {
+function withKnownNamespace(subject: Subject, built: readonly Target[]): Subject {
   if (subject.namespace !== undefined || subject.name === undefined || !isProgram(subject)) return subject
-  const matches = built.flatMap(deployment => findMatches(subject, deployment))
+  const matches = built.flatMap(target => findMatches(subject, target))
   const [namespace, ...further] = new Set(matches.map(match => match.namespace).filter(name => name !== ''))
   return further.length === 0 ? { ...subject, namespace } : subject
 }
 
 /** Whether any chart can have what the question is about. */
-function needsAllCharts(
-  query: Query,
-  deployments: readonly Deployment[],
-  { needed, isNarrowed }: ChartSearch,
-): boolean {
-  const hasAny = deployments.some(deployment => hasAnySubject(deployment, query))
+function needsAllCharts(query: Query, targets: readonly Target[], { needed, isNarrowed }: ChartSearch): boolean {
+  const hasAny = targets.some(target => hasAnySubject(target, query))
   if (isAboutEverything(query) && !query.subjects.some(canBeNamedAfterRelease)) {
     // A list names the charts that lose to an entry point.
     const isList = query.analyzer !== undefined && query.request === undefined
-    return !hasAny && !isNarrowed && needed.length === 0 && (isList || !deployments.some(isEntryPoint))
+    return !hasAny && !isNarrowed && needed.length === 0 && (isList || !targets.some(isEntryPoint))
   }
   const isMissing = (subject: Subject) =>
-    !deployments.some(
-      deployment =>
-        hasSubject(deployment, subject) || (isEntryPoint(deployment) && mayHaveSubject(deployment, subject)),
-    )
+    !targets.some(target => hasSubject(target, subject) || (isEntryPoint(target) && mayHaveSubject(target, subject)))
   // Every cluster has pods in kube-system, and others can be known by their labels alone.
   const canBeAbsent = ({ namespace, name }: Subject) => hasAny && (namespace === 'kube-system' || name === undefined)
   return query.subjects.filter(canBeNamedAfterRelease).some(subject => isMissing(subject) && !canBeAbsent(subject))

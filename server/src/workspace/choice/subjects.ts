@@ -11,10 +11,10 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { getClusterPart } from '../cluster.ts'
-import type { Deployment } from '../deployment.ts'
 import { readSpec } from '../gitops/kinds.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
+import type { Target } from '../target.ts'
 import { appliedObjects } from './contents.ts'
 
 /**
@@ -111,12 +111,12 @@ function readBindingSubject(subject: StructReader, namespace: string): DeclaredS
   return account ? { type: 'account', ...account } : { type: 'user', namespace: '', name }
 }
 
-export const listDeclaredSubjects = memoizeByObject((deployment: Deployment): DeclaredSubject[] =>
-  appliedObjects(deployment).flatMap(object => object.memo(readDeclaredSubjects)),
+export const listDeclaredSubjects = memoizeByObject((target: Target): DeclaredSubject[] =>
+  appliedObjects(target).flatMap(object => object.memo(readDeclaredSubjects)),
 )
 
-const subjectsByName = memoizeByObject((deployment: Deployment) =>
-  groupBy(listDeclaredSubjects(deployment), ({ type, name }) => `${type} ${name}`),
+const subjectsByName = memoizeByObject((target: Target) =>
+  groupBy(listDeclaredSubjects(target), ({ type, name }) => `${type} ${name}`),
 )
 
 /** Controllers add one or two parts to the names of pods. */
@@ -125,12 +125,12 @@ export const listPossibleNames = ({ type, name }: Subject): string[] =>
     ? []
     : [name, ...(type === 'pods' ? [-1, -2].map(end => name.split('-').slice(0, end).join('-')) : [])].filter(Boolean)
 
-/** What a deployment declares with the name or the labels of a subject, in any namespace. */
-export function findMatchesInAnyNamespace(subject: Subject, deployment: Deployment): readonly DeclaredSubject[] {
+/** What a target declares with the name or the labels of a subject, in any namespace. */
+export function findMatchesInAnyNamespace(subject: Subject, target: Target): readonly DeclaredSubject[] {
   const { type, name } = subject
   if (name !== undefined) {
     const [same = [], ...shorter] = listPossibleNames(subject).map(
-      name => subjectsByName(deployment).get(`${type} ${name}`) ?? [],
+      name => subjectsByName(target).get(`${type} ${name}`) ?? [],
     )
     return same.length > 0
       ? same
@@ -139,14 +139,14 @@ export function findMatchesInAnyNamespace(subject: Subject, deployment: Deployme
   const labels = Object.entries(subject.labels ?? {})
   return labels.length === 0
     ? []
-    : listDeclaredSubjects(deployment).filter(declared =>
+    : listDeclaredSubjects(target).filter(declared =>
         labels.every(([key, value]) => declared.labels?.get(key) === value),
       )
 }
 
 /** Those of them that can be in its namespace. */
-export const findMatches = (subject: Subject, deployment: Deployment): DeclaredSubject[] =>
-  findMatchesInAnyNamespace(subject, deployment).filter(
+export const findMatches = (subject: Subject, target: Target): DeclaredSubject[] =>
+  findMatchesInAnyNamespace(subject, target).filter(
     ({ namespace }) => !subject.namespace || namespace === '' || namespace === subject.namespace,
   )
 
@@ -154,27 +154,27 @@ export const findMatches = (subject: Subject, deployment: Deployment): DeclaredS
 const BUILT_IN = ['default', 'kube-system']
 
 const namespacesOf = memoizeByObject(
-  (deployment: Deployment) => new Set(listDeclaredSubjects(deployment).map(({ namespace }) => namespace)),
+  (target: Target) => new Set(listDeclaredSubjects(target).map(({ namespace }) => namespace)),
 )
 
-/** The deployments that contain a subject. If none has a workload or account, those that have others in its namespace. */
-export function deploymentsContaining(subject: Subject, deployments: readonly Deployment[]): Deployment[] {
-  const named = deployments.filter(deployment => findMatches(subject, deployment).length > 0)
+/** The targets that contain a subject. If none has a workload or account, those that have others in its namespace. */
+export function targetsContaining(subject: Subject, targets: readonly Target[]): Target[] {
+  const named = targets.filter(target => findMatches(subject, target).length > 0)
   const { namespace } = subject
   if (named.length > 0 || !namespace || BUILT_IN.includes(namespace)) return named
-  return deployments.filter(deployment => namespacesOf(deployment).has(namespace))
+  return targets.filter(target => namespacesOf(target).has(namespace))
 }
 
-const alreadyRead = new WeakSet<Deployment>()
+const alreadyRead = new WeakSet<Target>()
 
 /** Reads what the choice and the clusters need of each object, with pauses. The functions that use it cannot pause. */
-export function* preloadObjects(deployments: readonly Deployment[]): Task<void> {
-  for (const deployment of deployments.filter(candidate => !alreadyRead.has(candidate))) {
-    for (const [i, { object }] of deployment.resources.entries()) {
+export function* preloadObjects(targets: readonly Target[]): Task<void> {
+  for (const target of targets.filter(candidate => !alreadyRead.has(candidate))) {
+    for (const [i, { object }] of target.resources.entries()) {
       getClusterPart(object)
       object.memo(readDeclaredSubjects)
       if (i % 20 === 0) yield
     }
-    alreadyRead.add(deployment)
+    alreadyRead.add(target)
   }
 }

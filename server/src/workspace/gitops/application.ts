@@ -5,7 +5,7 @@ import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import { elideVariables } from '../../base/wording.ts'
 import type { Gap, GapInput, GapScope } from '../../cluster/gap.ts'
-import { IN_DEPLOYMENT, placeNear, scopeOfDestination } from '../../cluster/gap.ts'
+import { IN_TARGET, placeNear, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { Budget } from '../../helm/failure.ts'
@@ -201,7 +201,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
       const printedTexts = unknownTexts.length > 0 && resources.some(isPolicyWithPlaceholder) ? unknownTexts : []
       const missing = [
         ...unknown.map(source => toValuesGap(source, scopeOfDestination(release.namespace))),
-        ...printedTexts.map(source => toValuesGap(source, { ...IN_DEPLOYMENT, kinds: [] })),
+        ...printedTexts.map(source => toValuesGap(source, { ...IN_TARGET, kinds: [] })),
       ]
       const marked = first === undefined ? resources : resources.map(resource => withUnknownChange(resource, first))
       return {

@@ -5,7 +5,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap, GapCause, GapInput } from '../../cluster/gap.ts'
-import { IN_DEPLOYMENT, placeNear } from '../../cluster/gap.ts'
+import { IN_TARGET, placeNear } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/remote-chart.ts'
@@ -263,7 +263,7 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
             id: `override ${unknown.path} ${formatDeployerTitle(object)}`,
             reason,
             cause: { type: 'unsupported' },
-            scope: IN_DEPLOYMENT,
+            scope: IN_TARGET,
             object,
           },
         ],

@@ -1,6 +1,6 @@
-/** Finds the objects of Flux and Argo CD that no other one reaches, and makes a deployment of each cluster that they fill. */
+/** Finds the objects of Flux and Argo CD that no other one reaches, and makes a target of each cluster that they fill. */
 
-import type { DeploymentDefinition } from '../../api/deployment.ts'
+import type { TargetDefinition } from '../../api/target.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
@@ -9,12 +9,12 @@ import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
 import { createRenderBudget } from '../../helm/failure.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { identifyInCluster } from '../choice/conflicts.ts'
-import type { Deployment } from '../deployment.ts'
-import { embeddedInFiles } from '../deployment.ts'
 import { createKustomizeBuilder } from '../kustomize/build.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Resource, withRoot } from '../kustomize/resource.ts'
 import { type Project, toLiteralProject } from '../project.ts'
+import type { Target } from '../target.ts'
+import { embeddedInFiles } from '../target.ts'
 import { withApisOfCluster } from './cluster-apis.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { followApplications, listPartResources, type Part, type Tools } from './follow.ts'
@@ -24,12 +24,12 @@ import { findChartStarts, findStarts, type Start } from './starts.ts'
 
 interface EntryPoints {
   /** One for each cluster, and then the applications that a cluster which applies itself does not reach. */
-  entryPoints: readonly Deployment[]
+  entryPoints: readonly Target[]
   tools(): Tools
 }
 
 export interface EntrySettings {
-  definitions: readonly DeploymentDefinition[] | undefined
+  definitions: readonly TargetDefinition[] | undefined
   /** "1.34" */
   kubernetesVersion: string
   /** A token that stays the same object as long as no object is added, removed or renamed. */
@@ -66,8 +66,7 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   const entries = yield* followOutermostStarts([...findStarts(tools, definitions), ...chartStarts], tools, reuse)
   const { groups, unused } = yield* groupEntries(entries.sort((a, b) => (a.path < b.path ? -1 : 1)))
   const names = new Set<string>()
-  const deploy = (group: Group) =>
-    toDeployments(group, { names, project, isSwitchedOff: unused.includes(group) }, reuse)
+  const deploy = (group: Group) => toTargets(group, { names, project, isSwitchedOff: unused.includes(group) }, reuse)
   return { entryPoints: (yield* mapTask([...groups, ...unused], deploy)).flat(), tools: getTools }
 }
 
@@ -122,19 +121,21 @@ function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | und
 const ENTRY_KINDS = /^(?:Kustomization|FluxInstance|Application)/
 
 /**
- * One deployment for each cluster that the applications name. If all name the same one, that is the cluster of the entry
- * point. `names` are those that earlier deployments have taken.
+ * One target for each cluster that the applications name. If all name the same one, that is the cluster of the entry
+ * point. `names` are those that earlier targets have taken.
  */
-function* toDeployments(
+function* toTargets(
   { path, entries }: Group,
   { names, project, isSwitchedOff }: { names: Set<string>; project: Project; isSwitchedOff: boolean },
   reuse: Reuse,
-): Task<Deployment[]> {
+): Task<Target[]> {
   const parts = entries.flatMap(({ parts }) => parts)
   const destinations = new Set(
     parts.flatMap(({ application, cluster, optional }) => (application && optional === undefined ? cluster : [])),
   )
-  const clusters = groupBy(parts, ({ cluster }) => (destinations.size === 1 && destinations.has(cluster) ? '' : cluster))
+  const clusters = groupBy(parts, ({ cluster }) =>
+    destinations.size === 1 && destinations.has(cluster) ? '' : cluster,
+  )
   // The start alone says nothing about the cluster in which the tool runs.
   if (destinations.size > 1 && !destinations.has('')) clusters.delete('')
   const namespace = entries[0]?.start.definition?.namespace
@@ -147,9 +148,9 @@ function* toDeployments(
     const parts = yield* withApisOfCluster(firstParts)
     const name = cluster === '' ? base : `${base || '.'}@${cluster}`
     const inputs = parts.flatMap(({ applied, optional, assumptions }) => [applied, optional, assumptions.join()])
-    return reuse(`cluster ${name}`, [...inputs, isSwitchedOff, isCluster], (): Deployment => {
-      const deployment = joinParts(name, parts, namespace)
-      return { ...deployment, isSwitchedOff, isCluster, embedded: embeddedInFiles(deployment.files, project) }
+    return reuse(`cluster ${name}`, [...inputs, isSwitchedOff, isCluster], (): Target => {
+      const target = joinParts(name, parts, namespace)
+      return { ...target, isSwitchedOff, isCluster, embedded: embeddedInFiles(target.files, project) }
     })
   })
 }
@@ -158,7 +159,7 @@ function* toDeployments(
  * Joins the objects that the applications of a cluster apply. An application can apply the objects of the start again,
  * and patch them. Its version then replaces the one of the start.
  */
-function joinParts(path: string, parts: readonly Part[], namespace: string | undefined): Deployment {
+function joinParts(path: string, parts: readonly Part[], namespace: string | undefined): Target {
   const applied = parts.flatMap(part => (part.application ? listPartResources(part) : []))
   const documents = new Set(applied.flatMap(({ object, optional }) => (optional === undefined ? object.outer : [])))
   const first = parts.flatMap(part => (part.application ? [] : part.applied.resources))

@@ -6,7 +6,7 @@ import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
-import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, placeNear } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_TARGET, placeNear } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { identityOfGap } from '../gap-inputs.ts'
 import { formatFolderTitle, resolvePath } from '../kustomize/kustomization.ts'
@@ -198,8 +198,7 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
   const { object, title, gap, apply } = pending.application.resolve?.(context) ?? pending.application
   const onlyGap = (gap: Gap) =>
     context.reuse('gap', [...identityOfGap(gap), object.outer], () => ({ resources: [], files: [], gaps: [gap] }))
-  if (gap)
-    return onlyGap(gap.scope.namespaces.type === 'deployment' ? placeNear(gap, listNamespaces(pending.parent)) : gap)
+  if (gap) return onlyGap(gap.scope.namespaces.type === 'target' ? placeNear(gap, listNamespaces(pending.parent)) : gap)
   if (!hasRoom(pending, tools)) {
     const reason = `the objects of ${title} (too many to follow)`
     return onlyGap({ id: `limit ${title}`, reason, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES, object })
@@ -217,7 +216,7 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
       id: `changes ${changedBy} ${title}`,
       reason,
       cause: { type: 'unsupported' },
-      scope: IN_DEPLOYMENT,
+      scope: IN_TARGET,
       object,
     }
     return withPlacedGaps({ ...applied, resources, gaps: [...applied.gaps, gap] })

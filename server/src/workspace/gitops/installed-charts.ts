@@ -4,29 +4,29 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
-import { IN_DEPLOYMENT } from '../../cluster/gap.ts'
-import type { Deployment } from '../deployment.ts'
+import { IN_TARGET } from '../../cluster/gap.ts'
 import { identityOfGap } from '../gap-inputs.ts'
 import type { Build } from '../kustomize/resource.ts'
+import type { Target } from '../target.ts'
 import { type Application, type Context, formatDeployerTitle } from './application.ts'
 import { findGeneratedObject, type Tools } from './follow.ts'
 import { findApplicationObjects, readApplications } from './read-applications.ts'
 
-/** Adds the objects of the downloaded charts that a deployment installs. All its other applications become gaps. */
-export function* withApplications(deployment: Deployment, tools: () => Tools, reuse: Reuse): Task<Deployment> {
-  if (findApplicationObjects(deployment).length === 0) return deployment
-  const key = `${deployment.source} ${deployment.path}`
+/** Adds the objects of the downloaded charts that a target installs. All its other applications become gaps. */
+export function* withApplications(target: Target, tools: () => Tools, reuse: Reuse): Task<Target> {
+  if (findApplicationObjects(target).length === 0) return target
+  const key = `${target.source} ${target.path}`
   const createContext = ({ title }: Application): Context => ({
     ...tools(),
     reuse: reuse(`application ${key} ${title}`, [], createReuse),
-    find: wanted => findGeneratedObject(deployment, wanted) ?? objectsByTitle(deployment).get(wanted),
+    find: wanted => findGeneratedObject(target, wanted) ?? objectsByTitle(target).get(wanted),
   })
   const readLocalApplications = (build: Build) =>
     findApplicationObjects(build)
       .flatMap(object => readApplications(object, tools()))
       .filter(({ cluster }) => cluster === '')
 
-  const applications = readLocalApplications(deployment).map(
+  const applications = readLocalApplications(target).map(
     application => application.resolve?.(createContext(application)) ?? application,
   )
   const installed = yield* mapTask(
@@ -37,15 +37,15 @@ export function* withApplications(deployment: Deployment, tools: () => Tools, re
     ...applications.flatMap(({ gap }) => gap ?? []),
     ...installed.flatMap(readLocalApplications).map(toUnfollowedGap),
   ]
-  if (gaps.length + installed.length === 0) return deployment
+  if (gaps.length + installed.length === 0) return target
 
-  const inputs = [deployment, ...installed, ...gaps.flatMap(identityOfGap)]
+  const inputs = [target, ...installed, ...gaps.flatMap(identityOfGap)]
   return reuse(`applications ${key}`, inputs, () => ({
-    ...deployment,
-    resources: [...deployment.resources, ...installed.flatMap(({ resources }) => resources)],
-    gaps: [...deployment.gaps, ...gaps, ...installed.flatMap(applied => applied.gaps)],
-    files: new Set([...deployment.files, ...installed.flatMap(({ files }) => files)]),
-    assumptions: [...new Set([...deployment.assumptions, ...installed.flatMap(({ assumptions = [] }) => assumptions)])],
+    ...target,
+    resources: [...target.resources, ...installed.flatMap(({ resources }) => resources)],
+    gaps: [...target.gaps, ...gaps, ...installed.flatMap(applied => applied.gaps)],
+    files: new Set([...target.files, ...installed.flatMap(({ files }) => files)]),
+    assumptions: [...new Set([...target.assumptions, ...installed.flatMap(({ assumptions = [] }) => assumptions)])],
   }))
 }
 
@@ -55,12 +55,12 @@ const toUnfollowedGap = ({ gap, title, object }: Application): Gap =>
     id: `unreached ${title}`,
     reason: `the objects of ${title} (no entry point reaches it)`,
     cause: { type: 'unsupported' },
-    scope: IN_DEPLOYMENT,
+    scope: IN_TARGET,
     object,
   }
 
 const objectsByTitle = memoizeByObject(
-  ({ resources, generated = [] }: Deployment) =>
+  ({ resources, generated = [] }: Target) =>
     new Map(
       [...resources, ...generated].flatMap(({ object, optional }) =>
         optional === undefined ? [[formatDeployerTitle(object), object] as const] : [],

@@ -2,7 +2,7 @@ import { isUnreadList } from '../../analyzers/objects.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Gap, GapScope } from '../../cluster/gap.ts'
-import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, scopeOfDestination } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
@@ -35,7 +35,7 @@ export function readApplications(object: KubernetesObject, reading: Reading): Ap
     id: `template ${formatDeployerTitle(object)}`,
     reason,
     cause: { type: 'unsupported' },
-    scope: IN_DEPLOYMENT,
+    scope: IN_TARGET,
   }
   return applications.map(({ title, cluster, ...application }) =>
     toGapApplication({ object, title, cluster }, application.gap ?? gap),
@@ -107,7 +107,7 @@ function readOperatorBundle(object: KubernetesObject): Application[] {
     id: `permissions ${title}`,
     reason: `the permissions in ${title} (not evaluated)`,
     cause: { type: 'unsupported' },
-    scope: { ...IN_DEPLOYMENT, kinds: ROLES_AND_BINDINGS, accounts },
+    scope: { ...IN_TARGET, kinds: ROLES_AND_BINDINGS, accounts },
     inputs,
   }
   return accounts.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]

@@ -30,7 +30,7 @@ export interface Repository {
   lackOf(object: KubernetesObject, path: string): string
   /** Whether the path of an object in another folder leads to this one, or to a folder around it. */
   isTarget(folder: string): boolean
-  /** For a source that the deployment lacks: one of that kind and name in any file, if all of these agree. */
+  /** For a source that the target lacks: one of that kind and name in any file, if all of these agree. */
   fluxSourceFor(reference: SourceReference): KubernetesObject | undefined
   /** The addresses and revisions of all sources of that kind and name. */
   inputsOfSource(reference: SourceReference): GapInput[]

@@ -1,11 +1,11 @@
 /** The places at which an entry point can begin: the outermost kustomization that includes it, or its folder. */
 
-import type { DeploymentDefinition } from '../../api/deployment.ts'
+import type { TargetDefinition } from '../../api/target.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { describeRelease } from '../charts/chart-deployment.ts'
+import { describeRelease } from '../charts/chart-target.ts'
 import { findTopCharts } from '../charts/find-charts.ts'
 import { installRelease } from '../charts/install.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
@@ -25,7 +25,7 @@ export interface Start {
   files: readonly string[]
   /** It is a file next to a kustomization that does not take it in. */
   isLeftOut: boolean
-  definition?: DeploymentDefinition
+  definition?: TargetDefinition
   /** Only a chart has this. It makes the chart an entry point even if all of its applications are in other repositories. */
   root?: string
   build(reuse: Reuse): Task<Applied>
@@ -35,7 +35,7 @@ export interface Start {
  * Finds the files and folders from which Flux or Argo CD can be bootstrapped. The starts that another one is likely to
  * reach come last, because they then need no build of their own.
  */
-export function findStarts(tools: Tools, definitions: readonly DeploymentDefinition[] | undefined): Start[] {
+export function findStarts(tools: Tools, definitions: readonly TargetDefinition[] | undefined): Start[] {
   const { project, repository } = tools
   const candidates = new Set(project.entryFiles())
   const startAt = (path: string, taken: readonly string[]): Start => ({

@@ -10,7 +10,7 @@ import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
-import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_TARGET, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
 import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { changeFieldAt } from '../../objects/changed-tree.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -167,7 +167,7 @@ function findFailures(
       createGapForSource(
         `${formatFolderTitle(folder)}, which kustomize rejects (${mistake})`,
         { type: 'rejected', folder, mistake },
-        { ...IN_DEPLOYMENT, kinds: [] },
+        { ...IN_TARGET, kinds: [] },
       ),
     )
 }

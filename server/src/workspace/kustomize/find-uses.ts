@@ -4,15 +4,15 @@ import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import type { Deployments } from '../deployments.ts'
 import type { Project } from '../project.ts'
 import type { SourceFile } from '../source-file.ts'
+import type { Targets } from '../targets.ts'
 import { resolvePath } from './kustomization.ts'
 import { applyKustomizeUse, type FindKustomizeUse, type KustomizeUse } from './kustomize-use.ts'
 import { withAddedLabels } from './labels.ts'
 
 /** Returns a function that tells for a file what all overlays that include it agree on, such as its namespace. */
-export function findKustomizeUses(project: Project, { built }: Deployments): FindKustomizeUse {
+export function findKustomizeUses(project: Project, { built }: Targets): FindKustomizeUse {
   const inclusions = built.flatMap(({ source, resources }) => {
     if (source === 'files') return []
     const written = resources.flatMap(({ object, names }) =>

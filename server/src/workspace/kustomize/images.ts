@@ -4,8 +4,8 @@ import { findPodPath } from '../../cluster/pod-places.ts'
 import { changeFieldAt, replaceTexts } from '../../objects/changed-tree.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import type { Kustomization } from './kustomization.ts'
-import { type Resource, withRoot } from './resource.ts'
 import { matchesPattern } from './patch-target.ts'
+import { type Resource, withRoot } from './resource.ts'
 
 /** An item of `images`. Fields that are not set are "". */
 export interface ImageChange {

@@ -22,8 +22,8 @@ import type { Project } from '../project.ts'
 import { applyJsonPatch, type PatchResult } from './json-patch.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
 import { applyMergePatch, readPatchDirective } from './merge-patch.ts'
-import { type Resource, withNameForgotten, withNameKept, withRoot, withUnknownChange } from './resource.ts'
 import { isPatchTarget } from './patch-target.ts'
+import { type Resource, withNameForgotten, withNameKept, withRoot, withUnknownChange } from './resource.ts'
 
 /** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
 export interface Patch {

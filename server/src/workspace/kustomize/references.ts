@@ -54,7 +54,8 @@ export function createReferenceUpdater(
 
 /** kustomize combines any earlier kind with any earlier name. After an unknown change, the current name can be an earlier one. */
 function listEarlierNames(referencedResource: Resource): { resource: Resource; key: string }[] {
-  const names = referencedResource.object.changedBy === undefined ? referencedResource.names.slice(0, -1) : referencedResource.names
+  const names =
+    referencedResource.object.changedBy === undefined ? referencedResource.names.slice(0, -1) : referencedResource.names
   const kinds = [...new Set(names.map(({ kind }) => kind))]
   return [...new Set(names.map(({ name }) => name))].flatMap(name =>
     kinds.map(kind => ({ resource: referencedResource, key: `${kind} ${name}` })),
@@ -70,7 +71,8 @@ function updateReferences(referrer: Resource, renamings: Renamings): Resource {
   function findNewName(kind: string, name: string, namespace = '') {
     const referencedObjects = findTargets({ kind, name, namespace }, { referrer, subjectNamespaces }, renamings)
     // If several objects can be meant, or an account has an unknown name, only kustomize knows the result.
-    if (new Set(referencedObjects.map(referencedObject => readObjectName(referencedObject).name)).size > 1) changedBy = renamings.folder
+    if (new Set(referencedObjects.map(referencedObject => readObjectName(referencedObject).name)).size > 1)
+      changedBy = renamings.folder
     if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= referencedObjects[0]?.changedBy
     return referencedObjects[0] && readObjectName(referencedObjects[0])
   }
@@ -100,13 +102,17 @@ function findTargets(
   const isVisible = (referencedResource: Resource) =>
     home === CLUSTER ||
     [home, CLUSTER].includes(findNamespace(referencedResource)) ||
-    (referencedResource.object.kind === 'ServiceAccount' && subjectNamespaces.has(readObjectName(referencedResource.object).namespace))
+    (referencedResource.object.kind === 'ServiceAccount' &&
+      subjectNamespaces.has(readObjectName(referencedResource.object).namespace))
   const visible = (targetsByName.get(`${kind} ${name}`) ?? []).map(({ resource }) => resource).filter(isVisible)
   // The namespace of a reference means the one in the files, if any object started there. Otherwise it means the final one.
   const isWritten =
-    moves.has(`${namespace} ${home}`) || visible.some(referencedResource => findFirstNamespace(referencedResource) === namespace)
+    moves.has(`${namespace} ${home}`) ||
+    visible.some(referencedResource => findFirstNamespace(referencedResource) === namespace)
   const namespaceOfTarget = isWritten ? findFirstNamespace : findNamespace
-  const inNamespace = visible.filter(referencedResource => namespace === '' || namespaceOfTarget(referencedResource) === namespace)
+  const inNamespace = visible.filter(
+    referencedResource => namespace === '' || namespaceOfTarget(referencedResource) === namespace,
+  )
   return findClosestTargets(referrer, inNamespace).map(referencedResource => referencedResource.object)
 }
 
@@ -129,7 +135,9 @@ function findClosestTargets(referrer: Resource, referencedResources: readonly Re
       a === '' || b === '' ? canBeEmpty || a === b : a.endsWith(b) || b.endsWith(a)
     if (closest.length > 1)
       closest = closest.filter(
-        referencedResource => agree(referrer.prefixes, referencedResource.prefixes) && agree(referrer.suffixes, referencedResource.suffixes),
+        referencedResource =>
+          agree(referrer.prefixes, referencedResource.prefixes) &&
+          agree(referrer.suffixes, referencedResource.suffixes),
       )
   }
   return closest

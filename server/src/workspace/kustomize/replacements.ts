@@ -13,9 +13,9 @@ import type { Node, SequenceNode } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { structAt } from '../gitops/kinds.ts'
 import { MAX_PATH_LENGTH } from './json-patch.ts'
+import { isPatchTarget } from './patch-target.ts'
 import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withNameForgotten, withRoot, withUnknownChange } from './resource.ts'
-import { isPatchTarget } from './patch-target.ts'
 
 /** The resources after an item of "replacements". `folder` is that of the kustomization. */
 export function applyReplacements(resources: readonly Resource[], patch: Patch, folder: string): readonly Resource[] {

@@ -1,7 +1,7 @@
 import { isManifestFileName } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Gap, GapCause } from '../../cluster/gap.ts'
-import { IN_ALL_NAMESPACES, IN_DEPLOYMENT } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_TARGET } from '../../cluster/gap.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import { createKubernetesObject, isFinalObject } from '../../objects/object.ts'
@@ -43,7 +43,7 @@ export interface Build {
   assumptions?: readonly string[]
 }
 
-export const createGapForSource = (source: string, cause: GapCause, scope = IN_DEPLOYMENT): Gap => ({
+export const createGapForSource = (source: string, cause: GapCause, scope = IN_TARGET): Gap => ({
   id: `source ${source}`,
   reason: `the objects from ${source}`,
   cause,
@@ -116,6 +116,6 @@ const unreadGap = memoizeByObject(
     reason: `${path.split('/').slice(-2).join('/')}, which was not read (${unreadReason})`,
     cause: { type: 'unread' },
     // An unread manifest can have any object. An unread link to a folder more likely leads to the output of a build.
-    scope: isManifestFileName(path) ? IN_ALL_NAMESPACES : IN_DEPLOYMENT,
+    scope: isManifestFileName(path) ? IN_ALL_NAMESPACES : IN_TARGET,
   }),
 )

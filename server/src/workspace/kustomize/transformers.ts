@@ -2,9 +2,9 @@ import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { readImageChange, withChangedImages } from './images.ts'
 import { withMetadata } from './labels.ts'
 import { applyNamespaceTransformer } from './namespace-transformer.ts'
+import { isPatchTarget } from './patch-target.ts'
 import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
-import { isPatchTarget } from './patch-target.ts'
 
 /** They only change the number of replicas and the names of generated objects, unless they are told other fields. */
 const TRANSFORMERS_WITHOUT_EFFECT = ['ReplicaCountTransformer', 'HashTransformer']

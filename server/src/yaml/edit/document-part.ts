@@ -4,8 +4,8 @@ import { parseDocument } from '../parse-document.ts'
 import type { Path } from '../path.ts'
 import type { Collection } from '../tree.ts'
 import { walkNodes } from './anchors.ts'
-import { afterBreak, lineEnd } from './lines.ts'
 import { findChangeTarget } from './change-target.ts'
+import { afterBreak, lineEnd } from './lines.ts'
 import { findChildLines } from './unit.ts'
 
 /** The lines of one item as a separate document, which is fast to parse again after each change of a plan. */
@@ -31,7 +31,8 @@ export interface SeparatePart {
 export function cutOutChangedItem(document: YamlDocument, changes: readonly Change[]): SeparatePart | undefined {
   const path = commonItem(changes)
   const changeTarget = path && findChangeTarget(document.root, path)
-  if (!path || changeTarget?.parent.type !== 'sequence' || changeTarget.parent.flow || document.template) return undefined
+  if (!path || changeTarget?.parent.type !== 'sequence' || changeTarget.parent.flow || document.template)
+    return undefined
   if ([...walkNodes(changeTarget.value)].some(node => node.anchor || node.type === 'alias')) return undefined
   const unit = findChildLines(document, changeTarget.parent, changeTarget.index)
   if (unit.inline) return undefined

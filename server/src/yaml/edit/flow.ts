@@ -1,5 +1,6 @@
 import type { YamlDocument } from '../document.ts'
 import { type Child, type Collection, childrenOf } from '../tree.ts'
+import { isEntry } from './change-target.ts'
 import {
   columnOfOffset,
   indentAll,
@@ -15,7 +16,6 @@ import type { TextLines } from './render.ts'
 import { hasNoText } from './slot.ts'
 import { deletion, insertion, type SpanEdit } from './span-edit.ts'
 import type { DocumentStyle } from './style.ts'
-import { isEntry } from './change-target.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 
 /** Adds a child to a flow collection: before number `index`, or at the end. */

@@ -3,12 +3,12 @@ import type { YamlDocument } from '../document.ts'
 import type { Path } from '../path.ts'
 import type { Collection, Node } from '../tree.ts'
 import { addToBlock } from './block.ts'
+import { collectionAt, findChangeTarget, isEntry, lastKeyOf } from './change-target.ts'
 import { addToFlow } from './flow.ts'
 import { renderBlockEntry, renderBlockItem, renderFlow, renderFlowEntry } from './render.ts'
 import { replaceValue } from './set.ts'
 import type { SpanEdit } from './span-edit.ts'
 import { detectStyleAround } from './style.ts'
-import { collectionAt, findChangeTarget, isEntry, lastKeyOf } from './change-target.ts'
 
 /** Adds `key: value` to the mapping at `path`, or replaces a null. Does nothing if the key already has a value. */
 export function insertEntry(document: YamlDocument, change: Extract<Change, { op: 'insert' }>): SpanEdit[] | undefined {
@@ -31,7 +31,9 @@ const isNull = (node: Node): boolean => node.type === 'scalar' && node.value ===
 
 function indexOf(document: YamlDocument, node: Collection, path: Path, key: string): number {
   const changeTarget = findChangeTarget(document.root, [...path, key])
-  return changeTarget && isEntry(changeTarget.child) && changeTarget.parent === node ? changeTarget.index : Number.POSITIVE_INFINITY
+  return changeTarget && isEntry(changeTarget.child) && changeTarget.parent === node
+    ? changeTarget.index
+    : Number.POSITIVE_INFINITY
 }
 
 /** Adds an item to the sequence at `path`, before item `index` or at the end. */

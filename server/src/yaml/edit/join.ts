@@ -7,10 +7,10 @@ import { childrenOf, isCollection, type MappingNode } from '../tree.ts'
 import { nodeToValue } from '../value.ts'
 import { canMoveSubtrees, walkNodes } from './anchors.ts'
 import { placeInBlock } from './block.ts'
+import { type ChangeTarget, collectionAt, findChangeTarget } from './change-target.ts'
 import { columnOfOffset, detectLineEnding, indentOfLine, lineStart } from './lines.ts'
 import { insertion, type SpanEdit } from './span-edit.ts'
 import type { EditStep } from './step.ts'
-import { type ChangeTarget, collectionAt, findChangeTarget } from './change-target.ts'
 import { findChildLines } from './unit.ts'
 
 /**

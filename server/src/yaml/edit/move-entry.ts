@@ -5,9 +5,9 @@ import { type Collection, childrenOf, isCollection } from '../tree.ts'
 import { nodeToValue } from '../value.ts'
 import { canMoveSubtrees, walkNodes } from './anchors.ts'
 import { placeInBlock } from './block.ts'
+import { type ChangeTarget, collectionAt, findChangeTarget, isEntry } from './change-target.ts'
 import { columnOfOffset, detectLineEnding, indentOfLine } from './lines.ts'
 import type { EditStep } from './step.ts'
-import { type ChangeTarget, collectionAt, findChangeTarget, isEntry } from './change-target.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 
 /**
@@ -36,7 +36,9 @@ export function moveEntry(document: YamlDocument, path: Path, to: Path): EditSte
     ]
     return isNothing ? { edits: [], next: again } : undefined
   }
-  return parent.flow || into.flow ? rewrite(document, changeTarget, path, to, key) : copy(document, changeTarget, path, into)
+  return parent.flow || into.flow
+    ? rewrite(document, changeTarget, path, to, key)
+    : copy(document, changeTarget, path, into)
 }
 
 /** The entry's own text, with the indentation of its new place. */

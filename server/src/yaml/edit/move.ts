@@ -3,9 +3,9 @@ import type { Path } from '../path.ts'
 import type { SequenceNode } from '../tree.ts'
 import { canMoveSubtrees } from './anchors.ts'
 import { placeInBlock, removeFromBlock } from './block.ts'
+import { findChangeTarget } from './change-target.ts'
 import { hasBrackets } from './flow.ts'
 import type { SpanEdit } from './span-edit.ts'
-import { findChangeTarget } from './change-target.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 
 /** Moves an item with its comments before its sibling number `before`, or to the end if there is no such sibling. */

@@ -9,6 +9,7 @@ import { hasPlaceholder } from '../placeholder.ts'
 import { isMergeKey } from '../resolve.ts'
 import { childrenOf, isCollection, type Node, type ScalarNode } from '../tree.ts'
 import { nodeToValue } from '../value.ts'
+import { findChangeTarget, isEntry, valueNodeAt } from './change-target.ts'
 import { changesBetweenValues, isSameJson } from './difference.ts'
 import { appendValue, insertEntry } from './insert.ts'
 import { joinItem } from './join.ts'
@@ -20,7 +21,6 @@ import { replaceValue } from './set.ts'
 import { applySpanEdits, type SpanEdit } from './span-edit.ts'
 import { splitItem } from './split.ts'
 import { type EditStep, finalStep } from './step.ts'
-import { findChangeTarget, isEntry, valueNodeAt } from './change-target.ts'
 import { hasTemplatePart } from './template.ts'
 
 /** Applies one change to a document; undefined if that is not possible. */
@@ -131,7 +131,10 @@ function rename(document: YamlDocument, path: Path, to: string): SpanEdit[] | un
   const { key } = changeTarget.child
   const isMore = key.anchor !== undefined || hasPlaceholder(key.text) || (key.tag !== undefined && key.tag !== '!!str')
   if (isMore || key.start === key.end || findChangeTarget(root, [...path.slice(0, -1), to])) return undefined
-  if (changeTarget.parent.type === 'mapping' && changeTarget.parent.entries.some(otherEntry => isSameKey(otherEntry.key, key)))
+  if (
+    changeTarget.parent.type === 'mapping' &&
+    changeTarget.parent.entries.some(otherEntry => isSameKey(otherEntry.key, key))
+  )
     return undefined
   const wanted = key.style === 'single' || key.style === 'double' ? key.style : 'plain'
   return [

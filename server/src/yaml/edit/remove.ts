@@ -3,9 +3,9 @@ import type { Path } from '../path.ts'
 import { childrenOf, type Node } from '../tree.ts'
 import { canRemoveSubtrees } from './anchors.ts'
 import { removeFromBlock, replaceBlock } from './block.ts'
+import { type ChangeTarget, findChangeTarget, isEntry } from './change-target.ts'
 import { removeFromFlow } from './flow.ts'
 import type { SpanEdit } from './span-edit.ts'
-import { type ChangeTarget, findChangeTarget, isEntry } from './change-target.ts'
 
 /**
  * Removes an entry or item, or several that follow each other in brackets. The last one leaves the equivalent `{}` or `[]`.

@@ -1,9 +1,9 @@
 import { keyName } from '../key.ts'
 import { type Child, type Collection, childrenOf, isCollection, type Node, type ScalarNode } from '../tree.ts'
+import { isEntry } from './change-target.ts'
 import type { DocumentPart } from './document-part.ts'
 import { columnOfOffset, indentOfLine, lineStart, startsLine } from './lines.ts'
 import { canBePlain, type Quote } from './quote.ts'
-import { isEntry } from './change-target.ts'
 
 /** The observed style of a document (see Style). Maps have one entry per key; "" applies to all. */
 export interface Sample {

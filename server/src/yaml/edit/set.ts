@@ -4,6 +4,14 @@ import type { Path } from '../path.ts'
 import { type Child, childrenOf, isCollection, type Node } from '../tree.ts'
 import { canRemoveSubtrees } from './anchors.ts'
 import { replaceBlock } from './block.ts'
+import {
+  type ChangeTarget,
+  findChangeTarget,
+  isBlockCollection,
+  isEntry,
+  lastKeyOf,
+  valueNodeAt,
+} from './change-target.ts'
 import { columnOfOffset, detectLineEnding, indentAll, indentOfLine, lineEnd, lineStart } from './lines.ts'
 import {
   type BlockLayout,
@@ -17,7 +25,6 @@ import {
 import { hasNoText, offsetAfterColon, offsetAfterHead, valueStart } from './slot.ts'
 import { insertion, type SpanEdit } from './span-edit.ts'
 import { type DocumentStyle, detectStyleAround } from './style.ts'
-import { type ChangeTarget, findChangeTarget, isBlockCollection, isEntry, lastKeyOf, valueNodeAt } from './change-target.ts'
 import { nodeEnd } from './unit.ts'
 
 /** Replaces the value at `path`, in the old value's style if possible. */
@@ -30,7 +37,8 @@ export function replaceValue(document: YamlDocument, path: Path, value: Json): S
   if (!changeTarget) return undefined
   const style = styleFor(document, changeTarget, lastKeyOf(path.slice(0, -1)))
   const isItem = !isEntry(changeTarget.child)
-  if (changeTarget.parent.flow) return setInFlow(document, changeTarget, renderFlow(value, lastKeyOf(path), isItem, style))
+  if (changeTarget.parent.flow)
+    return setInFlow(document, changeTarget, renderFlow(value, lastKeyOf(path), isItem, style))
   const staysFlow = isJsonCollection(value) && isCollection(old) && old.flow && childrenOf(old).length > 0
   const layout = staysFlow
     ? {

@@ -1,6 +1,6 @@
 import type { Child, Node } from '../tree.ts'
-import { skipBlanks, skipSpaceAndComments } from './lines.ts'
 import { isEntry } from './change-target.ts'
+import { skipBlanks, skipSpaceAndComments } from './lines.ts'
 
 /** The offset after a key's colon; undefined if there is none. */
 export function offsetAfterColon(text: string, key: Node): number | undefined {

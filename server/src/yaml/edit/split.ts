@@ -3,13 +3,13 @@ import type { Path } from '../path.ts'
 import type { Entry } from '../tree.ts'
 import { canMoveSubtrees } from './anchors.ts'
 import { addToBlock, placeInBlock } from './block.ts'
+import { type ChangeTarget, findChangeTarget, isEntry, lastKeyOf } from './change-target.ts'
 import { addToFlow } from './flow.ts'
 import { columnOfOffset, indentAll, indentOfLine, indentRest, lineStart } from './lines.ts'
 import type { TextLines } from './render.ts'
 import type { SpanEdit } from './span-edit.ts'
 import type { EditStep } from './step.ts'
 import { detectStyleAround } from './style.ts'
-import { type ChangeTarget, findChangeTarget, isEntry, lastKeyOf } from './change-target.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 
 /**
@@ -21,7 +21,11 @@ export function splitItem(document: YamlDocument, path: Path): EditStep | undefi
   const changeTarget = findChangeTarget(root, path)
   const item = findChangeTarget(root, path.slice(0, -1))
   if (!root || !changeTarget || !isEntry(changeTarget.child) || item?.parent.type !== 'sequence') return undefined
-  if (item.value !== changeTarget.parent || changeTarget.parent.type !== 'mapping' || changeTarget.parent.entries.length < 2)
+  if (
+    item.value !== changeTarget.parent ||
+    changeTarget.parent.type !== 'mapping' ||
+    changeTarget.parent.entries.length < 2
+  )
     return undefined
   if (!canMoveSubtrees(root, [changeTarget.child.key, changeTarget.child.value], item.child.end)) return undefined
   const edits = changeTarget.parent.flow

@@ -1,5 +1,6 @@
 import type { YamlDocument } from '../document.ts'
 import { type Child, type Collection, childrenOf, type Node } from '../tree.ts'
+import { isBlockCollection, isEntry } from './change-target.ts'
 import {
   afterBreak,
   breakBefore,
@@ -11,7 +12,6 @@ import {
   startsLine,
 } from './lines.ts'
 import { offsetAfterColon } from './slot.ts'
-import { isBlockCollection, isEntry } from './change-target.ts'
 
 /** The lines of a child of a block collection. */
 export interface Unit {

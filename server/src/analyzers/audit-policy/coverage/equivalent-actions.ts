@@ -26,6 +26,7 @@ export function listEquivalentActions(action: string, request: RequestAttributes
   return [...(SAME_EFFECT[verb] ?? []), ...(verb === 'create' && isCreatedByUpdate(request) ? ['update'] : [])]
     .filter(otherVerb => served.includes(otherVerb))
     .map(
-      otherVerb => `${otherVerb} ${requestTarget}${otherVerb === 'deletecollection' ? '' : ` ${name || 'example'}`}${scope}`,
+      otherVerb =>
+        `${otherVerb} ${requestTarget}${otherVerb === 'deletecollection' ? '' : ` ${name || 'example'}`}${scope}`,
     )
 }

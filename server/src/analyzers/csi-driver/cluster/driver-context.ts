@@ -39,7 +39,7 @@ function maySupportInline({ root, path }: KubernetesObject): boolean {
 
 /**
  * Workloads that run the driver: those that contain its name, or else those with a registrar in the same file or, failing
- * that, deployment, if there is no other CSIDriver in it.
+ * that, target, if there is no other CSIDriver in it.
  */
 export function findDriverPlugins(
   object: KubernetesObject,

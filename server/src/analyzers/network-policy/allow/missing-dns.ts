@@ -24,7 +24,8 @@ export function findMissingDns(
   const clusterContext = createContextOfEvaluator(context.evaluator, context.cluster)
   if (mayReachDns(from, 'UDP', clusterContext) || isDecidedElsewhere(from, 'Egress', clusterContext)) return undefined
   // An unread source may allow DNS, and no rule overrides a denial by administrators.
-  if (mayBeInGap(context.cluster, NETWORK_POLICY_KINDS, from.namespace) || findDnsDenial(from, clusterContext)) return undefined
+  if (mayBeInGap(context.cluster, NETWORK_POLICY_KINDS, from.namespace) || findDnsDenial(from, clusterContext))
+    return undefined
   const egress = sides.find(({ side }) => side === 'egress')
   // The edit for a name in toFQDNs already has a dns rule.
   if (egress && context.evaluator.index.isCilium && writeDnsLookupRules(egress, context).length > 0) return undefined

@@ -29,7 +29,7 @@ export interface MissingDnsRule extends RuleOfPolicy {
   names: UnlearnedNames
 }
 
-/** Lists where the dns rules are missing: at a rule for the DNS port in the same deployment, or else at toFQDNs. */
+/** Lists where the dns rules are missing: at a rule for the DNS port in the same target, or else at toFQDNs. */
 export function listMissingDnsRules(context: PolicyContext): MissingDnsRule[] {
   if (!context.hasDeployed) return []
   // A policy for the whole cluster can be in the gap of any namespace.

@@ -134,7 +134,9 @@ function findWrongNumber(
   if (candidates.length === 0 || !namesKnownPods(destinations, context)) return undefined
   const slip = candidates.find(
     exposed =>
-      isOneEditAway(exposed) && !isOpenedByOtherPolicy(exposed, rule, context) && isClosedToPeers(exposed, rule, context),
+      isOneEditAway(exposed) &&
+      !isOpenedByOtherPolicy(exposed, rule, context) &&
+      isClosedToPeers(exposed, rule, context),
   )
   const meant = slip ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, context))
   if (!meant || pods.some(pod => mentionsNumber(pod, `${port.port}`, context))) return undefined

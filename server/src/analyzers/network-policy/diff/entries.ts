@@ -149,7 +149,7 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context):
     before: change.before,
     after: change.after,
     causes,
-    // The entries of one isolation stay in one deployment.
+    // The entries of one isolation stay in one target.
     owner: (isolated?.subject ?? subject).after.workload?.object,
     ...(isolated && { isolation: isolated.isolation }),
     ...(isDeselected && { isDeselected }),

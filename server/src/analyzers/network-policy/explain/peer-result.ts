@@ -41,7 +41,10 @@ function targetCause(peer: Peer, peerTarget: PeerTarget, end: Endpoint, context:
   const [asIs, withLookups] = [context, { ...context, lookups: undefined }].map(peerContext =>
     matchPeer(peer, end, peerContext),
   )
-  return { at: peer.path, cause: { type: 'target', target: peerTarget, isLookupMissing: asIs === false && withLookups !== false } }
+  return {
+    at: peer.path,
+    cause: { type: 'target', target: peerTarget, isLookupMissing: asIs === false && withLookups !== false },
+  }
 }
 
 function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: PeerContext): Cause {

@@ -3,7 +3,7 @@ import { selectsAll } from '../../../objects/selectors.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
+import { networkPolicyExample, WEB_TARGET } from '../lint/example.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { podsMatchingPeer, selectedWorkloads } from '../selected-pods.ts'
@@ -72,7 +72,7 @@ spec:
         - name: agent
           image: agent
 `,
-      WEB_DEPLOYMENT,
+      WEB_TARGET,
     ),
   },
   messages: {
@@ -89,7 +89,8 @@ spec:
       : 'Try an ipBlock with the node addresses'
     for (const peer of allPolicyRules(policy).flatMap(({ peers }) => peers)) {
       const { podSelector } = peer
-      const peerHostPod = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, context)) : undefined
+      const peerHostPod =
+        podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, context)) : undefined
       if (peerHostPod && podSelector) report('peer', atKey(podSelector.path), { ...nameOf(peerHostPod), advice })
     }
   },

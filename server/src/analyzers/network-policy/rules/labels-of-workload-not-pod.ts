@@ -3,7 +3,7 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { diagnosePeer } from '../diagnosis/peer.ts'
 import { diagnoseSubject } from '../diagnosis/subject.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
+import { networkPolicyExample, WEB_TARGET } from '../lint/example.ts'
 import { labelsInWords, selectWorkloadFixes } from '../lint/selector-fixes.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -24,7 +24,7 @@ policyTypes: [Ingress]
 ingress:
   - from:
       - podSelector: {}`),
-      WEB_DEPLOYMENT,
+      WEB_TARGET,
     ),
     good: joinDocuments(
       networkPolicyExample(`podSelector:
@@ -34,7 +34,7 @@ policyTypes: [Ingress]
 ingress:
   - from:
       - podSelector: {}`),
-      WEB_DEPLOYMENT,
+      WEB_TARGET,
     ),
   },
   messages: {

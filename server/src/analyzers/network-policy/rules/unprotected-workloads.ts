@@ -10,14 +10,14 @@ import { diagnoseSubject } from '../diagnosis/subject.ts'
 import { CLUSTER_WIDE } from '../evaluate/policies.ts'
 import { listOptOutConditions, type NamespaceCoverage, namespaceCoverage, needsPolicy } from '../lint/coverage.ts'
 import { defaultDenyFixes, type Host } from '../lint/default-deny.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
+import { networkPolicyExample, WEB_TARGET } from '../lint/example.ts'
 import { listSensitivePorts } from '../lint/sensitive-ports.ts'
 import type { Direction } from '../model.ts'
 import { DIRECTIONS, policySpecPath, SECTIONS } from '../parts.ts'
 import { type ClusterContext, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
 const example = (selector: string): string =>
-  joinDocuments(networkPolicyExample(`podSelector:${selector}\npolicyTypes: [Ingress]`, 'deny'), WEB_DEPLOYMENT)
+  joinDocuments(networkPolicyExample(`podSelector:${selector}\npolicyTypes: [Ingress]`, 'deny'), WEB_TARGET)
 
 const DEFINITION = {
   id: 'netpol/unprotected-workloads',

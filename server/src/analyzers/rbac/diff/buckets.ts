@@ -123,7 +123,11 @@ export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group 
 const writesOf = (holding: Holding, group: string, resource: string) =>
   holding.given.rules.flatMap(effective => {
     const { resourceNames } = effective.rule
-    const requestTarget = { apiGroups: [group], resources: [resource], ...(resourceNames.length > 0 && { resourceNames }) }
+    const requestTarget = {
+      apiGroups: [group],
+      resources: [resource],
+      ...(resourceNames.length > 0 && { resourceNames }),
+    }
     return WRITES.map(verb => ({ effective, rule: { ...requestTarget, verbs: [verb] } })).filter(
       ({ rule }) => findUncoveredPermissions(toPolicyRule(rule), '', [effective.rule]).length === 0,
     )

@@ -54,6 +54,7 @@ const specialFor = (group: string, resource: string, version: Minor): string[] =
   specialVerbs.flatMap(({ verb, resources, since }) => {
     const isThere = since === undefined || minorOfVersion(since) <= version
     const isSuggested =
-      resources !== 'any' && resources.some(requestTarget => requestTarget.resource === resource && requestTarget.group === group)
+      resources !== 'any' &&
+      resources.some(requestTarget => requestTarget.resource === resource && requestTarget.group === group)
     return isThere && isSuggested && !verb.includes('<') ? [verb] : []
   })

@@ -39,7 +39,9 @@ export function listImpersonationPermissions(
   const sent = normalizeRequest(request)
   const account = parseServiceAccountUser(name)
   const identity: Identity = account ? { resource: 'serviceaccounts', ...account } : { resource: 'users', name }
-  const legacy = [identity, ...groups.map(groupNamed)].map(identity => requireIdentity(sent, 'impersonate', '', identity))
+  const legacy = [identity, ...groups.map(groupNamed)].map(identity =>
+    requireIdentity(sent, 'impersonate', '', identity),
+  )
   if (!isConstrained) return legacy
   const modes = [legacy, ...constrainedModes(sent, identity, groups)]
   const isHeld = ({ asked }: Required) => authorize(asked, index).allowed

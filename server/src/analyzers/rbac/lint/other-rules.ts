@@ -24,7 +24,7 @@ const rulesOf = (role: IndexedRole | undefined): PolicyRule[] => role?.model.rul
 
 /**
  * The rules that the role's service account has in all namespaces. If they grant what a faulty entry means, the entry does no
- * harm. Roles of other deployments are left out, because they may be for another cluster.
+ * harm. Roles of other targets are left out, because they may be for another cluster.
  */
 export function listRulesOfRoleHolder(context: RbacContext): PolicyRule[] {
   const { areTogether = areInOneFile } = context.context

@@ -31,7 +31,7 @@ const digits = (text: string): string => text.replaceAll(/[^0-9]/g, '')
 
 /**
  * Whether one name is the other with a prefix or suffix, as after a renaming. Unrelated objects also share words, so this
- * only means something within one deployment.
+ * only means something within one target.
  */
 export const isNameVariant = (written: string, name: string): boolean =>
   extendsName(name, written) || extendsName(written, name)

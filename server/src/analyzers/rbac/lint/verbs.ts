@@ -41,7 +41,8 @@ export function verbsOfResource({ apiGroups }: PolicyRule, item: string): Readon
 
 const specialFor = (group: string, resource: string): string[] =>
   specialVerbs.flatMap(({ verb, resources }) =>
-    resources !== 'any' && resources.some(requestTarget => requestTarget.group === group && requestTarget.resource === resource)
+    resources !== 'any' &&
+    resources.some(requestTarget => requestTarget.group === group && requestTarget.resource === resource)
       ? [verb]
       : [],
   )

@@ -45,6 +45,9 @@ export const withoutResourceNames = ({ resourceNames, ...rule }: GrantedRule): G
 export function summarizePermissions(permissions: readonly GrantedRule[]): string {
   const [rule, ...further] = joinGrantedRules(permissions)
   if (rule && further.length === 0) return permissionsInWords(rule)
-  const requestTargets = permissions.flatMap(({ resources = [], nonResourceURLs = [] }) => [...resources, ...nonResourceURLs])
+  const requestTargets = permissions.flatMap(({ resources = [], nonResourceURLs = [] }) => [
+    ...resources,
+    ...nonResourceURLs,
+  ])
   return `permissions on ${formatShortList([...new Set(requestTargets)], unquoted)}`
 }

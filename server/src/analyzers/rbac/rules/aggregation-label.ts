@@ -39,7 +39,13 @@ export default defineRule<RbacContext>()({
     if (!isRoleModel(model)) return
     const aggregationTarget = findAggregationTarget(model)
     const urls = aggregationTarget && model.rules.find(({ nonResourceURLs }) => nonResourceURLs.length > 0)
-    if (urls) report('urls', atKey([...urls.path, 'nonResourceURLs']), { target: aggregationTarget }, { severity: 'information' })
+    if (urls)
+      report(
+        'urls',
+        atKey([...urls.path, 'nonResourceURLs']),
+        { target: aggregationTarget },
+        { severity: 'information' },
+      )
     for (const [key, value] of model.metadata.labels) {
       if (!key.includes(MARK) || hasPlaceholder(key) || hasPlaceholder(value)) continue
       if (context.deployed?.().memo(aggregatedLabels).has(key)) continue

@@ -59,5 +59,7 @@ export function hasLabelPermission({
   names,
 }: Pick<BucketContext, 'annotation' | 'context' | 'names'>): boolean {
   if (annotation) return true
-  return listScalarTexts(context.object.root).some(text => text.includes(names.group) || text.includes(names.annotation))
+  return listScalarTexts(context.object.root).some(
+    text => text.includes(names.group) || text.includes(names.annotation),
+  )
 }

@@ -51,7 +51,7 @@ export function questionsAt(
   const object = built ?? (manifest && asDeployed(manifest, options))
   const workload = object && readWorkload(applyToNamespace(object, FILES_NAMESPACE))
   if (!workload || !at) return { questions: [] }
-  // The ranges of a deployment's objects count from the first line of their document.
+  // The ranges of a target's objects count from the first line of their document.
   const line = position.line - (built ? at.line : 0)
   return { kind: 'network-policy', document: at.index, questions: workloadQuestions(workload, line) }
 }

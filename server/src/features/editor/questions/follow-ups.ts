@@ -1,7 +1,7 @@
 import { analyzers } from '../../../analyzers/index.ts'
-import type { DeploymentDefinition } from '../../../api/deployment.ts'
 import type { ExplainOptions, Explanation } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
+import type { TargetDefinition } from '../../../api/target.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { formatRequestTitle } from '../../../request/format-request.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
@@ -18,30 +18,29 @@ export interface FollowUp {
 }
 
 /** The same request about a chart with further values. */
-export interface DeploymentFollowUp {
+export interface TargetFollowUp {
   title: string
-  deployment: DeploymentDefinition
+  target: TargetDefinition
 }
 
 /**
- * A follow-up question for each value that would change the answer. A selected deployment of that chart keeps its
+ * A follow-up question for each value that would change the answer. A selected target of that chart keeps its
  * values and names.
  */
 export function suggestSwitches(
   explanations: readonly Explanation[],
   snapshot: Snapshot,
-  selected: ExplainOptions['deployment'],
-): DeploymentFollowUp[] {
+  selected: ExplainOptions['target'],
+): TargetFollowUp[] {
   return explanations
     .flatMap(({ switches = [] }) => switches)
-    .map(({ deployment, set }) => {
-      const configured = snapshot.settings.deployments?.find(({ name }) => name === deployment)
-      const isSelected = typeof selected === 'object' && folderPath(selected.helm ?? '') === deployment
-      const { name, ...definition } =
-        configured ?? (isSelected ? selected : { name: undefined, helm: deployment, set: [] })
+    .map(({ target, set }) => {
+      const configured = snapshot.settings.targets?.find(({ name }) => name === target)
+      const isSelected = typeof selected === 'object' && folderPath(selected.helm ?? '') === target
+      const { name, ...definition } = configured ?? (isSelected ? selected : { name: undefined, helm: target, set: [] })
       return {
         title: `Ask with ${set.join(' and ')}`,
-        deployment: { ...definition, set: [...(definition.set ?? []), ...set] },
+        target: { ...definition, set: [...(definition.set ?? []), ...set] },
       }
     })
 }
@@ -82,7 +81,9 @@ function asSender({ actingAs, verb, apiGroup, resource, subresource, namespace, 
   if (!actingAs) return []
   const { name: user, groups = impliedGroups(user) } = actingAs
   const requestTarget = resource ? { apiGroup, resource, subresource, namespace, name } : { path }
-  return [{ title: `Ask for ${user} as the sender`, request: formatRequestLine({ user, groups, verb, ...requestTarget }) }]
+  return [
+    { title: `Ask for ${user} as the sender`, request: formatRequestLine({ user, groups, verb, ...requestTarget }) },
+  ]
 }
 
 /** The request once for each label that can change the answer, unless it has labels. */

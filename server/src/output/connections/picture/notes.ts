@@ -1,4 +1,4 @@
-import { formatDependsOnLines, formatDeploymentLines } from '../../../api/answer-notes.ts'
+import { formatDependsOnLines, formatTargetLines } from '../../../api/answer-notes.ts'
 import type { Reach, ReachSide } from '../../../api/reach.ts'
 import { listVerdictDependencies } from '../words.ts'
 
@@ -20,22 +20,22 @@ export function reachNotes(reach: Reach, missing: Missing): string[] {
     ...(missing.edges > 0 ? [`${count(missing.edges, 'connection')} not shown, because there are too many.`] : []),
     ...(reach.leftOut > 0 ? narrower(reach) : []),
     ...factsAbout(reach),
-    ...formatDeploymentLines(reach),
+    ...formatTargetLines(reach),
   ]
 }
 
-/** Separates the notes about deployments, which a page folds. A page offers the download itself. */
+/** Separates the notes about targets, which a page folds. A page offers the download itself. */
 export function splitPageNotes(
   reach: Reach,
   notes: readonly string[],
-): { notes: string[]; deploymentNotes: string[]; needsDownload?: true } {
+): { notes: string[]; targetNotes: string[]; needsDownload?: true } {
   const { needsDownload, ...about } = reach
-  const folded = formatDeploymentLines(about)
-  const namesDeployments = reach.notShown !== undefined
+  const folded = formatTargetLines(about)
+  const namesTargets = reach.notShown !== undefined
   return {
-    notes: notes.filter(note => !formatDeploymentLines(reach).includes(note)),
+    notes: notes.filter(note => !formatTargetLines(reach).includes(note)),
     ...(needsDownload && { needsDownload }),
-    deploymentNotes: namesDeployments ? formatDeploymentLines({ ...about, deployments: [] }) : folded,
+    targetNotes: namesTargets ? formatTargetLines({ ...about, targets: [] }) : folded,
   }
 }
 

@@ -1,0 +1,99 @@
+import { l10n, type QuickPickItem, QuickPickItemKind, ThemeIcon, Uri, window, workspace } from 'vscode'
+import type { CurrentTarget, TargetChoice, TargetOffer } from '../../../server/src/lsp/protocol.ts'
+import { askForNamespaceOrRelease, type Choosing, chooseValuesFiles, saveTarget } from './release.ts'
+import { formatCurrentTarget, lastUriSegment } from './texts.ts'
+
+interface ActionItem extends QuickPickItem {
+  run?(): PromiseLike<unknown>
+}
+
+/** The settings of the current target come first, and then the other targets. */
+export async function showTargetPicker(choosing: Choosing): Promise<void> {
+  const { server, textDocument } = choosing
+  const items = Promise.all([
+    server.ask<CurrentTarget | null>('whichrule/currentTarget', { textDocument }),
+    server.ask<TargetOffer[]>('whichrule/targets', { textDocument, clusters: workspace.isTrusted }),
+  ]).then(([current, offers = []]) => (current ? itemsOf(choosing, current, offers) : []))
+  const picked = await window.showQuickPick(items, {
+    title: l10n.t('Select what answers are about'),
+    matchOnDescription: true,
+  })
+  await picked?.run?.()
+}
+
+const HEADINGS: Record<TargetOffer['source'], string> = {
+  configuration: '.whichrule.yaml',
+  'entry point': l10n.t('entry points of Flux and Argo CD'),
+  kustomization: l10n.t('kustomizations'),
+  chart: l10n.t('charts'),
+  cluster: l10n.t('clusters'),
+}
+
+const section = (label: string, items: readonly ActionItem[]): ActionItem[] =>
+  items.length > 0 ? [{ label, kind: QuickPickItemKind.Separator }, ...items] : []
+
+const keyOf = ({ name, kustomize, helm, context }: TargetChoice = {}) => name ?? kustomize ?? helm ?? context
+
+function itemsOf(choosing: Choosing, current: CurrentTarget, offers: readonly TargetOffer[]): ActionItem[] {
+  const toItem = ({ source, title, description, choice }: TargetOffer): ActionItem => {
+    const isNow = current.isSelected && keyOf(choice) === keyOf(current.choice)
+    return {
+      label: title,
+      description: [description ?? [], isNow ? l10n.t('now') : []].flat().join(' · '),
+      async run() {
+        const chosen = isNow && source === 'chart' ? (current.choice ?? choice) : choice
+        await choosing.select(chosen)
+        if (source === 'chart') await chooseValuesFiles(choosing, chosen, 'if found')
+      },
+    }
+  }
+  const automatic: ActionItem = {
+    label: l10n.t('Automatic'),
+    description: current.isSelected
+      ? l10n.t('the target of the open file')
+      : l10n.t('the target of the open file · now {0}', formatCurrentTarget(current)),
+    iconPath: new ThemeIcon('layers'),
+    run: () => choosing.select(null),
+  }
+  return [
+    automatic,
+    ...section(current.names.join(), settingsOf(choosing, current)),
+    ...Object.entries(HEADINGS).flatMap(([source, heading]) =>
+      section(heading, offers.filter(offer => offer.source === source).map(toItem)),
+    ),
+  ]
+}
+
+function settingsOf(choosing: Choosing, { choice, configuration, objectsUri }: CurrentTarget): ActionItem[] {
+  if (!choice) return []
+  const item = (icon: string, label: string, description: string, run: ActionItem['run']): ActionItem => ({
+    ...{ label, description, run },
+    iconPath: new ThemeIcon(icon),
+  })
+  // After a change, it is no longer what the configuration has under this name.
+  const { name, ...unnamedChoice } = choice
+  const open = l10n.t('as the question tells')
+  const values = ['values.yaml', ...(unnamedChoice.values ?? []).map(lastUriSegment)].join(' + ')
+  const ofChart = [
+    item('files', l10n.t('Values Files...'), values, () => chooseValuesFiles(choosing, unnamedChoice, 'always')),
+    item('tag', l10n.t('Release Name...'), unnamedChoice.release ?? open, () =>
+      askForNamespaceOrRelease(choosing, unnamedChoice, 'release'),
+    ),
+    item('symbol-namespace', l10n.t('Namespace...'), unnamedChoice.namespace ?? open, () =>
+      askForNamespaceOrRelease(choosing, unnamedChoice, 'namespace'),
+    ),
+  ]
+  return [
+    ...(unnamedChoice.helm === undefined ? [] : ofChart),
+    ...(objectsUri === undefined
+      ? []
+      : [item('go-to-file', l10n.t('Open Its Objects'), '', () => window.showTextDocument(Uri.parse(objectsUri)))]),
+    ...(name === undefined
+      ? [
+          item('save', l10n.t('Save to .whichrule.yaml...'), '', () =>
+            saveTarget(choosing, unnamedChoice, Uri.parse(configuration)),
+          ),
+        ]
+      : []),
+  ]
+}

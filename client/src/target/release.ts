@@ -1,0 +1,92 @@
+/** The steps after the first list: the values, name and namespace of a release, and saving a choice. */
+import { l10n, type QuickPickItem, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode'
+import { isDns1123Label, isDns1123Subdomain } from '../../../server/src/kubernetes/names.ts'
+import type { TargetChoice } from '../../../server/src/lsp/protocol.ts'
+import { askForText, notify } from '../notifications.ts'
+import type { Server } from '../server.ts'
+import { lastUriSegment, suggestTargetName } from './texts.ts'
+
+export interface Choosing {
+  server: Server
+  textDocument: { uri: string }
+  /** null: the open file selects the target. */
+  select(choice: TargetChoice | null): Promise<void>
+}
+
+/** Files that were selected before keep their order, and new ones override them. */
+export async function chooseValuesFiles(
+  { server, textDocument, select }: Choosing,
+  choice: TargetChoice,
+  when: 'always' | 'if found',
+): Promise<void> {
+  const { helm = '', values: before = [] } = choice
+  const valuesFiles = (await server.ask<string[]>('whichrule/valuesFiles', { textDocument, helm })) ?? []
+  if (valuesFiles.length === 0 && when === 'if found') return
+  const items: (QuickPickItem & { uri?: string })[] = [...new Set([...before, ...valuesFiles])].map(uri => ({
+    uri,
+    label: lastUriSegment(uri),
+    description: workspace.asRelativePath(Uri.parse(uri)),
+    picked: before.includes(uri),
+  }))
+  const picked = await window.showQuickPick([...items, { label: l10n.t('Another file...'), alwaysShow: true }], {
+    title: l10n.t('Select the files that override values.yaml'),
+    placeHolder: l10n.t('Later files override earlier ones'),
+    canPickMany: true,
+    matchOnDescription: true,
+  })
+  if (!picked) return
+  const others = picked.some(({ uri }) => uri === undefined)
+    ? await window.showOpenDialog({
+        title: l10n.t('Select a values file'),
+        defaultUri: Uri.parse(helm),
+        canSelectMany: true,
+      })
+    : undefined
+  const values = items.flatMap(item => (picked.includes(item) && item.uri) || [])
+  await select({ ...choice, values: [...new Set([...values, ...(others ?? []).map(String)])] })
+}
+
+const NAMES = {
+  release: {
+    title: l10n.t('Enter the name of the release'),
+    problem: l10n.t('Enter a name with up to 53 lowercase letters, digits, "-" and ".".'),
+    isValid: (text: string) => text.length <= 53 && isDns1123Subdomain(text),
+  },
+  namespace: {
+    title: l10n.t('Enter the namespace of the release'),
+    problem: l10n.t('Enter the name of a namespace, such as shop.'),
+    isValid: isDns1123Label,
+  },
+}
+
+export async function askForNamespaceOrRelease({ select }: Choosing, choice: TargetChoice, key: keyof typeof NAMES) {
+  const { title, problem, isValid } = NAMES[key]
+  const text = await askForText({
+    title,
+    value: choice[key],
+    prompt: l10n.t('If it is empty, each question can tell it.'),
+    validateInput: text => (text === '' || isValid(text) ? undefined : problem),
+  })
+  if (text !== undefined) await select({ ...choice, [key]: text || undefined })
+}
+
+export async function saveTarget({ server, textDocument, select }: Choosing, given: TargetChoice, file: Uri) {
+  const name = await askForText({
+    title: l10n.t('Enter a name for the target'),
+    value: suggestTargetName(given),
+    prompt: l10n.t('The targets in .whichrule.yaml replace the search for kustomizations and charts.'),
+    validateInput: text => (text.trim() === '' ? l10n.t('Enter a name, such as production.') : undefined),
+  })
+  if (name === undefined) return
+  const choice = { ...given, name: name.trim() }
+  const creation = new WorkspaceEdit()
+  creation.createFile(file, { ignoreIfExists: true })
+  await workspace.applyEdit(creation)
+  const editor = await window.showTextDocument(file)
+  const { document } = editor
+  const params = { textDocument, choice, text: document.getText() }
+  const saved = await server.ask<{ text: string } | null>('whichrule/saveTarget', params)
+  if (!saved) return void notify('error', l10n.t('The target is not saved. Fix the errors in this file first.'))
+  await editor.edit(edit => edit.replace(new Range(0, 0, document.lineCount, 0), saved.text))
+  if (await document.save()) await select(choice)
+}

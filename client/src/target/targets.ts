@@ -1,0 +1,78 @@
+import { commands, EventEmitter, type ExtensionContext, l10n, ProgressLocation, Uri, window, workspace } from 'vscode'
+import type { SelectResult, TargetChoice } from '../../../server/src/lsp/protocol.ts'
+import { isSentToServer } from '../languages.ts'
+import { notify, showProgress } from '../notifications.ts'
+import type { Policies } from '../policies.ts'
+import type { Server } from '../server.ts'
+import { showTargetPicker } from './choose.ts'
+import { showTargetStatus } from './status.ts'
+
+/** The selected target, and the file in which it was selected. */
+interface Selected {
+  uri: string
+  choice: TargetChoice | null
+}
+
+const SELECTED = 'whichrule.target'
+
+/** Lets the user select what answers are about, and remembers it for the workspace. kubectl only runs in a trusted one. */
+export function registerTargetCommands(context: ExtensionContext, server: Server, policies: Policies): void {
+  const read = new EventEmitter<Uri>()
+
+  async function select({ uri, choice }: Selected): Promise<void> {
+    const params = { textDocument: { uri }, choice }
+    const result = await (choice?.context === undefined
+      ? server.ask<SelectResult>('whichrule/selectTarget', params)
+      : readCluster(server, params, choice.context))
+    if (!result || 'problem' in result) return
+    await context.workspaceState.update(SELECTED, choice ? { uri, choice } : undefined)
+    for (const { uri } of workspace.textDocuments) if (uri.scheme === 'whichrule') read.fire(uri)
+  }
+
+  async function change(): Promise<void> {
+    const document = window.activeTextEditor?.document
+    if (!document || !isSentToServer(document))
+      return void notify('information', l10n.t('Open a manifest first. It determines which files are read.'))
+    await server.start()
+    const isOfCluster = document.uri.scheme === 'whichrule'
+    const before = context.workspaceState.get<Selected>(SELECTED)
+    const uri = isOfCluster && before ? before.uri : document.uri.toString()
+    // The server only answers for files that are loaded.
+    if (isOfCluster) await workspace.openTextDocument(Uri.parse(uri))
+    await showTargetPicker({ server, textDocument: { uri }, select: choice => select({ uri, choice }) })
+  }
+
+  showTargetStatus(context, server, policies)
+  context.subscriptions.push(
+    read,
+    commands.registerCommand('whichrule.chooseTarget', change),
+    commands.registerCommand('whichrule.selectTarget', select),
+    server.onDidStart(() => {
+      const selected = context.workspaceState.get<Selected>(SELECTED)
+      if (selected) select(selected)
+    }),
+    workspace.registerTextDocumentContentProvider('whichrule', {
+      onDidChange: read.event,
+      provideTextDocumentContent: async uri =>
+        (await server.ask<{ text: string }>('whichrule/renderedText', { textDocument: { uri: String(uri) } }))?.text,
+    }),
+  )
+}
+
+async function readCluster(server: Server, params: object, context: string): Promise<SelectResult | undefined> {
+  if (!workspace.isTrusted) return undefined
+  const title = l10n.t('Reading cluster {0}', context)
+  const result = await showProgress(ProgressLocation.Notification, title, token =>
+    server.ask<SelectResult>('whichrule/selectTarget', params, token),
+  )
+  if (result && 'problem' in result) notify('error', l10n.t('Cluster {0} cannot be read: {1}', context, result.problem))
+  else if (result && result.unread.length > 0)
+    notify(
+      'warning',
+      l10n.t(
+        'Some objects could not be read, so questions that need them have no answer: {0}',
+        result.unread.join('\n'),
+      ),
+    )
+  return result
+}

@@ -1,0 +1,48 @@
+import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import { shortenList } from '../../../server/src/base/wording.ts'
+import type { CurrentTarget, TargetChoice } from '../../../server/src/lsp/protocol.ts'
+
+export const lastUriSegment = (uri: string): string => {
+  const name = uri.slice(uri.lastIndexOf('/') + 1)
+  try {
+    return decodeURIComponent(name)
+  } catch {
+    return name
+  }
+}
+
+/** "overlays/prod", "charts/shop + values-prod.yaml", "3 targets", or "no chart or overlay". */
+export function formatCurrentTarget({ names, choice }: CurrentTarget): string {
+  const [name = 'no chart or overlay', ...others] = names
+  if (others.length > 0) return `${names.length} targets`
+  const { values = [], set = [] } = choice && choice.name === undefined ? choice : {}
+  return [name, ...values.map(lastUriSegment), ...set].join(' + ')
+}
+
+const shortList = (texts: readonly string[]): readonly string[] =>
+  shortenList(texts, { most: DISPLAY_LIMITS.names + 1, kept: DISPLAY_LIMITS.names })
+
+/** Plain files have no name to show, so they only get a status item if it has to warn of a gap or show a selection. */
+export const isWorthShowing = ({ names, gaps, isSelected }: CurrentTarget): boolean =>
+  names.length > 0 || gaps.length > 0 || isSelected
+
+/** A pin shows that the user has selected it, and a warning that a part of it is not known. */
+export function formatTargetStatus(current: CurrentTarget): { text: string; tooltip: string } {
+  const { names, isSelected, assumptions, gaps } = current
+  const about =
+    names.length > 0 ? shortList(names).join(', ') : 'the files as they are written, without a chart or overlay'
+  return {
+    text: `$(${isSelected ? 'pinned' : 'layers'}) ${formatCurrentTarget(current)}${gaps.length > 0 ? ' $(warning)' : ''}`,
+    tooltip: [
+      `Answers are about ${about}, ${isSelected ? 'as selected' : 'because of the open file'}.`,
+      ...(assumptions.length > 0 ? [`Assumes: ${shortList(assumptions).join(', ')}`] : []),
+      ...shortList(gaps).map(gap => `Not known: ${gap}`),
+    ].join('\n'),
+  }
+}
+
+/** For the configuration: "shop-prod" for the chart shop with values-prod.yaml. */
+export function suggestTargetName({ kustomize, helm, context, release, values = [] }: TargetChoice): string {
+  const variants = values.map(valuesUri => lastUriSegment(valuesUri).replace(/[-._]?values[-._]?|\.?ya?ml$/g, ''))
+  return [release ?? context ?? lastUriSegment(kustomize ?? helm ?? ''), ...variants].filter(Boolean).join('-')
+}

@@ -1,0 +1,78 @@
+import type { TargetSummary } from '../../api/target.ts'
+import { toPrintableLine } from '../../base/printable.ts'
+import { listTargets } from '../../features/query/targets.ts'
+import { createPaint } from '../color.ts'
+import type { Command, ExitStatus } from '../command.ts'
+import type { CliArguments } from '../declaration.ts'
+import { PATHS_HELP } from '../files.ts'
+import { readFilesToCheck } from '../files-to-check.ts'
+import { adviseDownload } from '../gaps.ts'
+import { openFileGroup } from '../group.ts'
+import { INPUT_OPTIONS } from '../input-options.ts'
+import { withNamedChart } from '../named-chart.ts'
+import {
+  formatOption,
+  NAMESPACE_OPTION,
+  parseNamespaceOption,
+  requireSingleVersion,
+  VERSION_OPTION,
+} from '../options.ts'
+import { BUILDING, runWithProgress } from '../progress.ts'
+import type { View } from '../report.ts'
+import { expandTargetOption, filterGroupsByTarget, pathsOrDefault } from '../target.ts'
+import type { Terminal } from '../terminal.ts'
+
+const FORMATS = ['text', 'json'] as const
+
+const OPTIONS = {
+  ...formatOption(FORMATS),
+  ...INPUT_OPTIONS,
+  ...NAMESPACE_OPTION,
+  ...VERSION_OPTION,
+} as const
+
+export const targetsCommand: Command<typeof OPTIONS> = {
+  name: 'targets',
+  summary: 'list the charts, overlays and clusters in the files, with their gaps',
+  examples: ['whichrule targets', 'whichrule targets --helm charts/shop --values production.yaml'],
+  usage: ['[OPTIONS] [PATH…]'],
+  notes: [
+    'A target is a set of objects that are applied together: by Flux, Argo CD, a kustomization, a chart, or as plain files. A gap is something that is not in the files, or cannot be built.',
+    PATHS_HELP,
+  ],
+  options: OPTIONS,
+  exitStatus: '0 success, 1 no targets in the files, 2 the command failed, or a file could not be read.',
+  run,
+}
+
+async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
+  const { values: typed, positionals } = withNamedChart(args, terminal)
+  const values = expandTargetOption(typed, terminal)
+  const format = values.format ?? 'text'
+  const given = {
+    kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'targets'),
+    namespace: parseNamespaceOption(values.namespace),
+  }
+  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
+  const opened = groups.map(group => openFileGroup(group, given))
+  const targets = filterGroupsByTarget(opened, values.target).flatMap(({ snapshot, options, target }) =>
+    runWithProgress(listTargets(snapshot, { ...options, target }), BUILDING, terminal).filter(
+      ({ name }) => name === (target ?? name),
+    ),
+  )
+  if (targets.length === 0) terminal.err('whichrule: no targets in these files.')
+  const text = targets.map(target => targetText(target, terminal)).join('')
+  await terminal.out(format === 'json' ? `${JSON.stringify({ targets })}\n` : text, format)
+  if (format === 'text' && targets.some(({ needsDownload }) => needsDownload)) adviseDownload(terminal)
+  return targets.length > 0 ? 0 : 1
+}
+
+function targetText({ name, source, objects, assumptions, gaps }: TargetSummary, { color }: View): string {
+  const paint = createPaint(color)
+  return [
+    `${paint.bold(toPrintableLine(name))}  ${source}, ${objects === 1 ? '1 object' : `${objects} objects`}`,
+    ...(assumptions.length > 0 ? [paint.dim(`  Assumes: ${toPrintableLine(assumptions.join('; '))}`)] : []),
+    ...gaps.map(gap => `  ${paint.result('depends', '?')} Not known: ${toPrintableLine(gap)}`),
+    '',
+  ].join('\n')
+}

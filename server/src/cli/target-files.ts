@@ -1,0 +1,112 @@
+import { posix, resolve } from 'node:path'
+import type { TargetDefinition } from '../api/target.ts'
+import { isManifestFileName } from '../base/file-names.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import type { ChartReader } from '../node/files/chart-files.ts'
+import { decodeText } from '../node/files/decode.ts'
+import type { FileTree } from '../node/files/tree.ts'
+import { isFileAt } from '../node/files/walk.ts'
+import { CHART_FILE, chartFoldersAround } from '../workspace/charts/chart-paths.ts'
+import { KUSTOMIZATION_FILES } from '../workspace/kustomize/kustomization.ts'
+import { isEntryFile } from '../workspace/project.ts'
+import type { SourceFile } from '../workspace/source-file.ts'
+import { findEntryPointFiles } from './cluster-files.ts'
+import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
+import { parseKustomizationInputs } from './kustomize-files.ts'
+import { formatTargetSource, type NamedTarget } from './target.ts'
+
+/** The files that a target is built from. */
+export interface TargetFiles {
+  definition: TargetDefinition
+  /** They are checked like those that PATH names. */
+  manifests: string[]
+  /** They are only read if the build needs them. */
+  others: SourceFile[]
+  /** Those of `others` that nothing is reported about, such as a chart that replaces a missing dependency. */
+  foreign: SourceFile[]
+}
+
+const ABOUT_OPTION = { startsWithOption: true }
+
+export function loadChartOrThrow(folder: string, reader: ChartReader) {
+  const loaded = reader.load(folder)
+  if (!loaded) throw new MissingError(`helm ${folder || '.'}: this folder has no ${CHART_FILE}.`, '', ABOUT_OPTION)
+  return loaded
+}
+
+export function readTargetFiles(
+  { outside, ...given }: NamedTarget,
+  reader: ChartReader,
+  cwd: string,
+  onMissing?: OnMissing,
+): TargetFiles {
+  const { helm, kustomize } = given
+  const folder = helm ?? kustomize ?? ''
+  const leaves = (uri: string) => outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
+  const problem = leaves(folder)
+  if (problem) throw new CommandError(`${formatTargetSource(given)}: ${problem.message}.`, '', ABOUT_OPTION)
+  if (helm === undefined) return filesToBuild(given, reader, cwd)
+  const loaded = loadChartOrThrow(helm, reader)
+  const readValues = (uri: string): SourceFile[] => {
+    const problem = leaves(uri)
+    if (problem) return [reader.skip(uri, problem)]
+    if (reader.tree.typeAt(resolve(cwd, uri)) === 'file') return [reader.fileAt(uri)]
+    throw new MissingError(`values ${uri}: no such file.`, '', ABOUT_OPTION)
+  }
+  const values = given.values?.flatMap(uri => unlessMissing(uri, () => readValues(uri), onMissing))
+  const chartFolders = new Set([helm, ...loaded.chart.subchartFolders])
+  const isOwn = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => chartFolders.has(folder))
+  const manifests = loaded.files.filter(file => isOwn(file) && isManifestFileName(file.uri) && isRead(file))
+  return {
+    definition: { ...given, ...(values && { values: values.map(({ uri }) => uri) }) },
+    manifests: manifests.map(({ uri }) => uri),
+    others: [...loaded.files, ...(values ?? [])],
+    foreign: loaded.files.filter(file => !isOwn(file)),
+  }
+}
+
+const isRead = ({ unreadReason }: SourceFile): boolean => unreadReason === undefined
+
+function filesToBuild(definition: TargetDefinition, reader: ChartReader, cwd: string): TargetFiles {
+  const { kustomize: folder = '' } = definition
+  const { manifests, skipped } = listKustomizationFiles(reader, folder, cwd)
+  const isPlain = manifests.length === 0 && reader.tree.typeAt(resolve(cwd, folder)) === 'folder'
+  const start = isPlain
+    ? reader.filesIn(folder).filter(({ uri }) => isManifestFileName(uri))
+    : manifests.map(reader.fileAt)
+  const cluster = start.some(isEntryFile) ? findEntryPointFiles(definition, reader, cwd) : undefined
+  if (cluster) return { definition, ...cluster, foreign: cluster.others }
+  if (manifests.length > 0) return { definition, manifests, others: skipped, foreign: skipped }
+  throw new MissingError(
+    `kustomize ${folder || '.'}: this folder has no kustomization.yaml, and no entry point of Flux or Argo CD.`,
+    '',
+    ABOUT_OPTION,
+  )
+}
+
+const kustomizationIn = (tree: FileTree, folder: string, cwd: string): string | undefined =>
+  KUSTOMIZATION_FILES.map(name => posix.join(folder, name)).find(uri => isFileAt(tree, resolve(cwd, uri)))
+
+/** The file that kustomize reads for a path: the file itself, or the kustomization of the folder. */
+export const kustomizeFileAt = (tree: FileTree, path: string, cwd: string): string | undefined =>
+  isFileAt(tree, resolve(cwd, path)) ? path : kustomizationIn(tree, path, cwd)
+
+/** The files that kustomize reads to build this folder. What is missing or remote is a gap of the target. */
+export function listKustomizationFiles(reader: ChartReader, folder: string, cwd: string) {
+  const manifests = new Set<string>()
+  const skipped: SourceFile[] = []
+  const add = (path: string) => {
+    const uri = kustomizeFileAt(reader.tree, path, cwd)
+    const problem = reader.checkPath(resolve(cwd, uri ?? path), resolve(cwd, folder))
+    if (problem) skipped.push(reader.skip(path, problem))
+    else if (uri !== undefined) manifests.add(uri)
+  }
+  const top = kustomizationIn(reader.tree, folder, cwd)
+  if (top !== undefined) add(top)
+  for (const uri of manifests) {
+    if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue
+    const { text } = decodeText(reader.tree.read(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))
+    for (const path of parseKustomizationInputs(uri, text)) add(path)
+  }
+  return { manifests: [...manifests], skipped }
+}

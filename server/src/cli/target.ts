@@ -1,0 +1,124 @@
+/** The options that say which target a command is about. */
+
+import { dirname, relative, resolve } from 'node:path'
+import { runSync } from '../base/task.ts'
+import { CONFIG_FILE } from '../config/config.ts'
+import type { Target } from '../config/targets.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
+import { createPathCheck, type OutsideError } from '../node/files/boundary.ts'
+import { type ConfigFile, createConfigFinder, withForwardSlashes } from '../node/files/configuration.ts'
+import { folderPath } from '../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { CommandError } from './command.ts'
+import type { Terminal } from './terminal.ts'
+
+export interface NamedTarget extends Target {
+  /** Those of its paths that a configuration names, and that leave its repository. */
+  outside?: ReadonlyMap<string, OutsideError> | undefined
+}
+
+/** The values of these options, and of --namespace. */
+export interface TargetValues extends Omit<NamedTarget, 'name' | 'kustomize'> {
+  kustomize?: readonly string[]
+  target?: string | undefined
+  external?: boolean
+}
+
+export const definesTarget = ({ kustomize, helm, context }: TargetValues): boolean =>
+  (kustomize ?? helm ?? context) !== undefined
+
+/** Whether another program prints the objects. */
+export const isExternalTarget = ({ external, context }: TargetValues): boolean => !!external || context !== undefined
+
+/** Without a PATH, a command reads the current folder, unless an option names its input. */
+export const pathsOrDefault = (paths: readonly string[], values: TargetValues = {}): readonly string[] =>
+  paths.length === 0 && !definesTarget(values) ? ['.'] : paths
+
+/** The option that defines a target, for messages. */
+export const formatTargetOption = (target: Target): string => `--${formatTargetSource(target)}`
+
+/** "helm charts/shop" */
+export function formatTargetSource({ kustomize, helm, context }: Target): string {
+  if (context !== undefined) return `context ${context}`
+  return `${helm === undefined ? 'kustomize' : 'helm'} ${(helm ?? kustomize) || '.'}`
+}
+
+/** With paths that start at the current folder, like the names of the files. */
+function fromFolder(folder: string, target: NamedTarget, cwd: string): NamedTarget {
+  const { kustomize, helm, values } = target
+  const place = (path: string) => withForwardSlashes(relative(cwd, resolve(cwd, folder, path)))
+  return {
+    ...target,
+    ...(kustomize !== undefined && { kustomize: place(kustomize) }),
+    ...(helm !== undefined && { helm: place(helm) }),
+    ...(values && { values: values.map(place) }),
+  }
+}
+
+export function listConfiguredTargets(file: ConfigFile | undefined, cwd: string): NamedTarget[] {
+  return Object.entries(file?.config.targets ?? {}).map(([name, written]) => {
+    const target = fromFolder(dirname(file?.uri ?? ''), { ...written, name }, cwd)
+    const outside = pathsOfTarget(target).flatMap(path => {
+      const problem = file?.checkPath(resolve(cwd, path))
+      return problem ? [[path, problem] as const] : []
+    })
+    return { ...target, outside: new Map(outside) }
+  })
+}
+
+export const pathsOfTarget = ({ kustomize, helm, values = [] }: Target): string[] =>
+  [kustomize ?? [], helm ?? [], values].flat()
+
+/** Returns a function that finds the configuration of a file. `named` are the absolute paths on the command line. */
+export const createCliConfigFinder = (
+  { cwd, fail, tree, configTree = tree }: Terminal,
+  named: readonly string[] = [],
+) => createConfigFinder(cwd, fail, createPathCheck(configTree, { cwd, named }), configTree)
+
+/** The options that --target means, if the configuration above the current folder has it. Others override them. */
+export function expandTargetOption<V extends TargetValues>(values: V, terminal: Terminal): V {
+  if (values.target === undefined) return values
+  if (definesTarget(values)) throw new CommandError('--target cannot be used with --kustomize, --helm or --context.')
+  const targets = listConfiguredTargets(createCliConfigFinder(terminal)({ path: undefined }), terminal.cwd)
+  const { kustomize, name, ...defined } = targets.find(({ name }) => name === values.target) ?? {}
+  return { ...defined, ...(kustomize !== undefined && { kustomize: [kustomize] }), ...values }
+}
+
+/** The targets that the options define. */
+export function targetsFromOptions(given: TargetValues, cwd: string): NamedTarget[] {
+  const { kustomize = [], helm, values, set, release, context, namespace, target: name, external, outside } = given
+  const ofHelm = (['values', 'set', 'release'] as const).find(key => given[key] !== undefined)
+  if (helm === undefined && ofHelm) throw new CommandError(`--${ofHelm} needs --helm CHART.`)
+  if (external && helm === undefined && kustomize.length === 0)
+    throw new CommandError('--external needs --kustomize DIR or --helm CHART.')
+  return [
+    ...kustomize.map(kustomize => ({ name, kustomize })),
+    ...(helm === undefined ? [] : [{ name, helm, values, set, release, namespace }]),
+    ...(context === undefined ? [] : [{ name, context }]),
+  ].map(definition => fromFolder('.', { ...definition, outside }, cwd))
+}
+
+/** The name of each target, by its path. No chart is rendered for this. */
+function namesIn(snapshot: Snapshot): Map<string, string> {
+  const { built, charts } = runSync(snapshot.targets())
+  return new Map([...built, ...charts].map(({ path }) => [path, snapshot.nameOf(path)]))
+}
+
+/** The snapshots that have the target of --target, each with its name for it. Without this option, all of them. */
+export function filterGroupsByTarget<T extends { snapshot: Snapshot }>(
+  groups: readonly T[],
+  typed: string | undefined,
+): (T & { target?: string })[] {
+  if (typed === undefined) return [...groups]
+  const chosen = groups.flatMap(group => {
+    const names = namesIn(group.snapshot)
+    const target = [...names.values()].includes(typed) ? typed : names.get(folderPath(typed))
+    return target === undefined ? [] : { ...group, target }
+  })
+  if (chosen.length > 0) return chosen
+  const names = groups.flatMap(({ snapshot }) => [...namesIn(snapshot).values()])
+  const [only, ...others] = names.filter(name => name.split('/').includes(typed))
+  const guess = findNearestWord(typed, names) ?? (others.length === 0 ? only : undefined)
+  const hint = guess === undefined ? '"whichrule targets" lists them.' : `Did you mean ${guess}?`
+  throw new CommandError(`no target ${typed} in these files or in ${CONFIG_FILE}. ${hint}`)
+}

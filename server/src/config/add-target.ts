@@ -1,0 +1,24 @@
+import type { Change, Json } from '../yaml/change.ts'
+import { applySpanEdits } from '../yaml/edit/span-edit.ts'
+import { editsForChanges } from '../yaml/edit.ts'
+import { deref } from '../yaml/fields.ts'
+import { nodeAt } from '../yaml/locate.ts'
+import { parseDocument } from '../yaml/parse-document.ts'
+import type { Target } from './targets.ts'
+
+/** The text of a configuration with one more target, or with this one in place of another. undefined if it cannot be edited. */
+export function addTargetToConfig(given: string, name: string, target: Target): string | undefined {
+  const text = parseDocument(given).root ? given : `${given.replace(/[^\n]$/, '$&\n')}targets:\n`
+  const document = parseDocument(text)
+  const value: Json = JSON.parse(JSON.stringify(target))
+  const targetsNode = deref(nodeAt(document.root, ['targets']))
+  const change: Change = !targetsNode
+    ? { op: 'insert', path: [], key: 'targets', value: { [name]: value } }
+    : targetsNode.type !== 'mapping'
+      ? { op: 'set', path: ['targets'], value: { [name]: value } }
+      : nodeAt(targetsNode, [name])
+        ? { op: 'set', path: ['targets', name], value }
+        : { op: 'insert', path: ['targets'], key: name, value }
+  const edits = document.problems.length > 0 ? [] : editsForChanges(document, [change])
+  return edits.length > 0 ? applySpanEdits(text, edits) : undefined
+}

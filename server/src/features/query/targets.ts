@@ -1,0 +1,67 @@
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { TargetSummary } from '../../api/target.ts'
+import { memoize } from '../../base/memoize.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import { canBeDownloaded, IN_TARGET, listUnknownValues } from '../../cluster/gap.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { toReleaseChoice } from '../../workspace/charts/chart-target.ts'
+import { listInputsOfUnknownChanges } from '../../workspace/kustomize/build.ts'
+import { formatFolderTitle } from '../../workspace/kustomize/kustomization.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Target } from '../../workspace/target.ts'
+import { collectAssumptions } from '../../workspace/target.ts'
+
+/** All targets, the entry points first. Charts have their default release, and are left out if `options` name another. */
+export function* loadAllTargets(snapshot: Snapshot, options: ExplainOptions): Task<Target[]> {
+  const { built, charts } = yield* snapshot.targets()
+  const { target: name } = options
+  const wanted = charts.filter(({ path }) => typeof name !== 'string' || snapshot.nameOf(path) === name)
+  const rendered = yield* mapTask(wanted, chart => chart.deploy(toReleaseChoice(options)))
+  return [...built, ...rendered]
+}
+
+/** Each gap once, and the changes that only kustomize itself can make to the objects that count. Default: to policies. */
+export function listAllGaps(
+  { gaps, resources }: Target,
+  { reader, project }: Snapshot,
+  counts = (object: KubernetesObject) => reader.policyOf(object) !== undefined,
+): Gap[] {
+  const inputsIn = memoize((folder: string) => {
+    const kustomization = project().kustomizationAt(folder)
+    return kustomization && listInputsOfUnknownChanges(kustomization, project())
+  })
+  const values = new Set(listUnknownValues(gaps))
+  const changes = resources.flatMap(({ object, optional }): Gap | [] =>
+    object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && counts(object)
+      ? {
+          id: `changes ${object.changedBy} ${object.kind} ${readObjectName(object).name}`,
+          reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,
+          cause: { type: 'unsupported' },
+          scope: IN_TARGET,
+          inputs: inputsIn(object.changedBy),
+        }
+      : [],
+  )
+  return [...new Map([...gaps, ...changes].map(gap => [gap.id, gap])).values()]
+}
+
+/** The rows of "whichrule targets". Folders without Kubernetes objects are left out. */
+export function* listTargets(snapshot: Snapshot, options: ExplainOptions): Task<TargetSummary[]> {
+  return (yield* loadAllTargets(snapshot, options)).flatMap(target => {
+    const { source, path, resources } = target
+    const gaps = listAllGaps(target, snapshot)
+    const objects = resources.filter(({ object, optional }) => object.kind !== undefined && optional === undefined)
+    if (source === 'files' && objects.length + gaps.length === 0) return []
+    return {
+      name: snapshot.nameOf(path),
+      source,
+      path,
+      objects: objects.length,
+      assumptions: collectAssumptions(target),
+      gaps: gaps.map(({ reason }) => reason),
+      ...(gaps.some(canBeDownloaded) && { needsDownload: true as const }),
+    }
+  })
+}

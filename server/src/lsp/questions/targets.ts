@@ -1,0 +1,193 @@
+/** Lets a client show, select and save what answers are about. */
+
+import type { CancellationToken } from 'vscode-languageserver'
+import { flatMapTask, type Task } from '../../base/task.ts'
+import { addTargetToConfig } from '../../config/add-target.ts'
+import { isChart } from '../../workspace/charts/chart-target.ts'
+import { relativePath } from '../../workspace/charts/find-charts.ts'
+import { isValuesFileOf } from '../../workspace/charts/values-files.ts'
+import { openTarget } from '../../workspace/choice/open-target.ts'
+import { folderPath, resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Target } from '../../workspace/target.ts'
+import { mapTargetPaths, readTargetDefinitions } from '../files/file-groups.ts'
+import { isObject, readObjectParam, readOptionalTextParam, readTextParam, readUriParam } from '../params.ts'
+import {
+  type CurrentTarget,
+  CurrentTargetRequest,
+  RenderedTextRequest,
+  SaveTargetRequest,
+  type SelectResult,
+  SelectTargetRequest,
+  type TargetChoice,
+  type TargetOffer,
+  TargetsRequest,
+  ValuesFilesRequest,
+} from '../protocol.ts'
+import { awaitQueryContext, type QueryContext } from '../query-context.ts'
+import type { Requests } from '../requests.ts'
+import type { OpenText, Session } from '../session.ts'
+
+/**
+ * Registers the requests that list, describe, select and save targets. `onSelected` is called when problems and
+ * hints can be different.
+ */
+export function registerTargetRequests(
+  { answer, answerText }: Requests,
+  session: Session,
+  onSelected: () => void,
+): void {
+  const { workspace, selections } = session
+  answerText(CurrentTargetRequest, null, async text => describeCurrentTarget(text, await awaitQueryContext(text)))
+  answerText(TargetsRequest, [], async (text, params) => {
+    const contexts = isObject(params) && params.clusters === true ? await session.host.clusters?.contexts() : undefined
+    return listOffers(text, await workspace.whenRead(text.uri), contexts)
+  })
+  answer(ValuesFilesRequest, async params => {
+    const snapshot = await workspace.whenRead(readUriParam(params))
+    const project = snapshot.project()
+    const chart = project.charts.at(folderPath(readTextParam(params, 'helm')))
+    return project.files.filter(file => chart && isValuesFileOf(chart, file, project)).map(({ uri }) => uri)
+  })
+  answer(RenderedTextRequest, params => ({ text: selections.selectionFor(readUriParam(params))?.cluster?.text ?? '' }))
+  answer(SaveTargetRequest, params => {
+    const folder = resolvePath(workspace.groupNameOf(readUriParam(params)), '..')
+    const { name, ...target } = mapTargetPaths(readChoiceParam(params), uri => relativePath(folder, folderPath(uri)))
+    const text = addTargetToConfig(readTextParam(params, 'text'), name ?? '', target)
+    return text === undefined ? null : { text }
+  })
+  answer(SelectTargetRequest, createSelectHandler(session, onSelected))
+}
+
+/**
+ * Creates the handler of whichrule/selectTarget. It answers null if the request is canceled, or if a later
+ * selection overtakes it.
+ */
+function createSelectHandler({ selections }: Session, onSelected: () => void) {
+  let latestSelection: AbortController | undefined
+  return async (params: { choice: unknown }, token: CancellationToken): Promise<SelectResult> => {
+    const uri = readUriParam(params)
+    const choice = params.choice ? readChoiceParam(params) : undefined
+    // The last choice counts, even if an earlier one takes longer.
+    latestSelection?.abort()
+    const selection = new AbortController()
+    latestSelection = selection
+    token.onCancellationRequested(() => selection.abort())
+    try {
+      await selections.select(uri, choice, selection.signal)
+    } catch (error) {
+      if (selection.signal.aborted) return null
+      return { problem: error instanceof Error ? error.message : String(error) }
+    }
+    onSelected()
+    return { unread: selections.selectionFor(uri)?.cluster?.unread ?? [] }
+  }
+}
+
+/**
+ * Reads `params.choice`. The keys are always in the same order, so that equal choices are recognized and share their
+ * build.
+ */
+function readChoiceParam(params: unknown): TargetChoice {
+  const choice = readObjectParam(readObjectParam(params, 'params').choice, 'choice')
+  const text = (key: string) => readOptionalTextParam(choice, key)
+  const list = (key: string) => {
+    const texts = [choice[key]].flat().filter(value => typeof value === 'string')
+    return texts.length > 0 ? texts : undefined
+  }
+  return {
+    name: text('name'),
+    kustomize: text('kustomize'),
+    helm: text('helm'),
+    context: text('context'),
+    values: list('values'),
+    set: list('set'),
+    release: text('release'),
+    namespace: text('namespace'),
+  }
+}
+
+/**
+ * Describes what the answers in a file are about: the selected live cluster or target, or else the file's own
+ * targets. Plain files are not listed as a target.
+ */
+function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options }: QueryContext): Task<CurrentTarget> {
+  const { choice, cluster } = session.selections.selectionFor(uri) ?? {}
+  const common = { configuration: session.workspace.groupNameOf(uri), isSelected: choice !== undefined }
+  if (cluster) {
+    const names = [choice?.name ?? `cluster ${choice?.context}`]
+    const gaps = [...cluster.unread, ...(cluster.cluster?.gaps ?? []).map(({ reason }) => reason)]
+    return { ...common, names, choice, assumptions: [], gaps, objectsUri: cluster.uri }
+  }
+  const chosen = (yield* openTarget(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
+  // A choice only counts as selected while the files still have its target.
+  const isSelected = options.target !== undefined
+  const onlyTarget = chosen.length === 1 ? chosen[0] : undefined
+  const configured = onlyTarget && snapshot.settings.targets?.find(({ name }) => name === onlyTarget.path)
+  const detected = onlyTarget && toChoice(onlyTarget)
+  return {
+    ...common,
+    isSelected,
+    names: chosen.map(({ path }) => formatTitle(path, snapshot)),
+    choice: configured ?? (isSelected ? choice : detected),
+    assumptions: [...new Set(chosen.flatMap(({ assumptions }) => assumptions))],
+    gaps: [...new Set(chosen.flatMap(({ gaps }) => gaps.map(({ reason }) => reason)))],
+  }
+}
+
+const toChoice = (target: Target): TargetChoice =>
+  isChart(target) ? { helm: target.path } : { kustomize: target.path }
+
+/**
+ * Returns the name of a path for a menu. Answers call the top folder of the workspace ".", so it gets its real name
+ * here.
+ */
+function formatTitle(path: string, snapshot: Snapshot): string {
+  const name = snapshot.nameOf(path)
+  return name === '.' ? path.slice(path.lastIndexOf('/') + 1) : name
+}
+
+/** Lists what the user can select. `contexts` is absent unless the client has asked for live clusters. */
+function* listOffers(text: OpenText, snapshot: Snapshot, contexts?: string[]): Task<TargetOffer[]> {
+  const clusters = (contexts ?? []).map(
+    (context): TargetOffer => ({ source: 'cluster', title: context, choice: { context } }),
+  )
+  const detected = yield* listDetectedOffers(snapshot)
+  return [...listConfiguredOffers(text, snapshot, contexts !== undefined), ...detected, ...clusters]
+}
+
+/**
+ * Lists the targets of the file's .whichrule.yaml for the user to select. Live clusters are only included if
+ * `withClusters` is true.
+ */
+function listConfiguredOffers({ session, uri }: OpenText, snapshot: Snapshot, withClusters: boolean): TargetOffer[] {
+  const describeSources = ({ kustomize, helm, values = [] }: TargetChoice) =>
+    [kustomize ?? helm ?? '', ...values].map(source => formatTitle(folderPath(source), snapshot)).join(' + ')
+  return readTargetDefinitions(session.workspace.configurationFor(uri))
+    .filter(definition => withClusters || definition.context === undefined)
+    .map(choice => ({
+      source: 'configuration',
+      title: choice.name ?? '',
+      description: choice.context ?? describeSources(choice),
+      choice,
+    }))
+}
+
+/**
+ * Lists the entry points, kustomizations and charts that are found in the files. A configuration that lists targets
+ * usually hides them, but they are offered here, so that the user can save more.
+ */
+function* listDetectedOffers(snapshot: Snapshot): Task<TargetOffer[]> {
+  const unconfigured = snapshot.settings.targets ? snapshot.withDefinitions(undefined) : snapshot
+  const { built, charts } = yield* unconfigured.targets()
+  const builtOffers = yield* flatMapTask(built, ({ source, path }): TargetOffer[] => {
+    if (source === 'files' || source === 'output') return []
+    // A kustomize Component cannot be deployed on its own.
+    if (unconfigured.project().kustomizationAt(path)?.isComponent) return []
+    return [{ source, title: formatTitle(path, snapshot), choice: { kustomize: path } }]
+  })
+  const chartOffers = charts.map(
+    ({ path }): TargetOffer => ({ source: 'chart', title: formatTitle(path, snapshot), choice: { helm: path } }),
+  )
+  return [...builtOffers, ...chartOffers]
+}

@@ -1,0 +1,270 @@
+/** A chart whose release name and namespace can be left open. It becomes a target once they are chosen. */
+
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { TargetDefinition } from '../../api/target.ts'
+import { memoize, memoizeLast } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
+import { onceTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import { IN_TARGET } from '../../cluster/gap.ts'
+import type { Chart } from '../../helm/chart.ts'
+import type { Coverage } from '../../helm/cover.ts'
+import {
+  coverTemplates,
+  findArgumentsToSwitchOn,
+  findSwitchArguments,
+  type Switches,
+} from '../../helm/offered-values.ts'
+import type { ChartFile, Release } from '../../helm/types.ts'
+import { formatMinor } from '../../kubernetes/version.ts'
+import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
+import { resolveVersionRange } from '../options.ts'
+import type { Project } from '../project.ts'
+import type { Target } from '../target.ts'
+import { type ChangeCoverage, coverChanges } from './change-coverage.ts'
+import type { CounterpartOf } from './changed-statements.ts'
+import { relativePath, toFolderPrefix } from './find-charts.ts'
+import { type Installation, installRelease } from './install.ts'
+import { searchInTemplates } from './policy-templates.ts'
+import { listWrittenKinds } from './template-kinds.ts'
+
+export type { PlacedStatement } from '../../helm/call-graph.ts'
+export { compareChartVersions } from '../../helm/chart.ts'
+export { formatAssignment } from '../../helm/cover.ts'
+export { PLACEHOLDER_VALUE } from '../../helm/trace-branches.ts'
+export { splitSetPath } from '../../helm/value-paths.ts'
+
+/** What a question can tell about a release. The definition of the target wins over it. */
+export interface ReleaseChoice {
+  kubernetesVersion: string
+  /** Default: the name of the chart. */
+  release?: string | undefined
+  /** Default: "default", as in Helm. */
+  namespace?: string | undefined
+  /** Further arguments of --set. */
+  set?: readonly string[] | undefined
+  isUpgrade?: boolean | undefined
+  /** The release only has the output of the templates that can print one of these kinds. */
+  onlyKinds?: readonly string[] | undefined
+}
+
+export const toReleaseChoice = ({
+  kubernetesVersion,
+  namespace,
+}: Pick<ExplainOptions, 'kubernetesVersion' | 'namespace'>): ReleaseChoice => ({
+  kubernetesVersion: formatMinor(resolveVersionRange(kubernetesVersion).to),
+  namespace,
+})
+
+export interface ChartTarget extends Target {
+  source: 'chart'
+  chart: Chart
+  release: string
+  namespace: string
+  /** The arguments of --set that it is rendered with. */
+  set: readonly string[]
+  /** The user has set the namespace, so it is not up to a question. */
+  hasOwnNamespace: boolean
+  /** The templates that print nothing. */
+  silent: readonly ChartFile[]
+  /** The same in another namespace. */
+  inNamespace(namespace: string): Task<ChartTarget>
+  /** The same release when it is upgraded, instead of installed. */
+  asUpgrade(): Task<ChartTarget>
+  /** The same with further arguments of --set. */
+  withValues(set: readonly string[]): Task<ChartTarget>
+  /** The same with the values that make one of these print something; undefined if none are found. */
+  withTemplate(template: ChartFile): Task<{ set: readonly string[]; target: ChartTarget } | undefined>
+  /** For each disabled list item in these templates, the arguments of --set that enable it. */
+  findItemSwitches(templates: readonly ChartFile[]): Task<Switches<string>>
+  /** The further values with which it runs the statements that differ from another version. */
+  coverChanges(counterpartOf: CounterpartOf): Task<ChangeCoverage>
+  /** The further values with which it runs all conditional statements of its templates for these kinds. */
+  coverKinds(kinds: readonly string[]): Task<Coverage>
+}
+
+export const isChart = (target: Target): target is ChartTarget => target.source === 'chart'
+
+export interface InstallableChart {
+  /** For each object of these kinds that the values switch off in a release, the arguments of --set that switch it on. */
+  findSwitches(choice: ReleaseChoice, kinds: readonly string[]): Task<Switches<string>>
+  chart: Chart
+  definition: TargetDefinition
+  /** An option or .whichrule.yaml defines it. */
+  isNamed: boolean
+  /** The path of its targets: its name if the user gave it one, or else its folder. */
+  path: string
+  /** The paths of its own files, of those of its dependencies, and of its values. */
+  files: ReadonlySet<string>
+  deploy(choice: ReleaseChoice): Task<ChartTarget>
+}
+
+/** A question needs the default release and a few that it may tell. Each keeps those with values switched on. */
+const RELEASES_KEPT = 16
+
+/**
+ * Loads the chart that a definition names. Returns undefined if the folder has no chart. It is the same object as long
+ * as its files are the same.
+ */
+export function findInstallableChart(
+  definition: TargetDefinition,
+  isNamed: boolean,
+  { charts, fileAt }: Project,
+  reuse: Reuse,
+): InstallableChart | undefined {
+  const chart = charts.at(folderPath(definition.helm ?? ''))
+  if (!chart) return undefined
+  const valuesFiles = (definition.values ?? []).map(path => fileAt(resolvePath(path)) ?? path)
+  const path = definition.name ?? chart.folder
+  // Only the files of the chart are kept, and not the whole snapshot.
+  return reuse(`installable ${JSON.stringify([definition, isNamed])}`, [chart, ...valuesFiles], () => {
+    const paths = [...chart.files, ...valuesFiles].map(file => (typeof file === 'string' ? file : file.path))
+    const files = new Map(paths.map(path => [path, fileAt(path)]))
+    return createInstallable({ chart, definition, isNamed, path, valuesFiles, files })
+  })
+}
+
+/** What all releases of a chart have in common. A file of values that is missing is its path. */
+interface ChartInputs extends Omit<InstallableChart, 'deploy' | 'findSwitches' | 'files'> {
+  valuesFiles: readonly (ChartFile | string)[]
+  files: ReadonlyMap<string, ReturnType<Project['fileAt']>>
+}
+
+/** A chart that is rendered on demand. A release name or namespace in its definition wins over that of the question. */
+function createInstallable(inputs: ChartInputs): InstallableChart {
+  const { chart, definition, isNamed, path, files } = inputs
+  const releases = memoizeLast(
+    choiceAsJson => onceTask(() => deployRelease(inputs, JSON.parse(choiceAsJson))),
+    RELEASES_KEPT,
+  )
+  function serializeChoice({ kubernetesVersion, set = [], onlyKinds, ...choice }: ReleaseChoice): string {
+    // Helm accepts capitals in the name of a chart, but not in that of a release.
+    const release = definition.release ?? choice.release ?? chart.name.toLowerCase()
+    const namespace = definition.namespace ?? choice.namespace ?? 'default'
+    return JSON.stringify({ kubernetesVersion, release, namespace, set, onlyKinds })
+  }
+  // They are kept apart from the releases, because trying the switches pushes their own release out of that cache.
+  const switches = memoizeLast(
+    choiceAsJson => onceTask(() => findSwitchesOfKinds(inputs, JSON.parse(choiceAsJson))),
+    RELEASES_KEPT,
+  )
+  return {
+    chart,
+    definition,
+    isNamed,
+    path,
+    files: new Set(files.keys()),
+    deploy: choice => releases(serializeChoice(choice))(),
+    findSwitches: (choice, onlyKinds) => switches(serializeChoice({ ...choice, onlyKinds }))(),
+  }
+}
+
+function findSwitchesOfKinds(inputs: ChartInputs, choice: ReleaseChoice): Task<Switches<string>> {
+  const { onlyKinds: kinds = [] } = choice
+  const search = searchInTemplates({ chart: inputs.chart, release: toRelease(inputs, choice) }, kinds)
+  return findSwitchArguments(search, text => listWrittenKinds(text).some(kind => kinds.includes(kind)))
+}
+
+function toRelease({ chart, definition, valuesFiles }: ChartInputs, choice: ReleaseChoice): Release {
+  const { kubernetesVersion, release: name = chart.name, namespace = 'default', set = [], isUpgrade } = choice
+  const values = [
+    ...valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file })),
+    ...[...(definition.set ?? []), ...set].map(argument => ({ set: argument })),
+  ]
+  return { name, namespace, kubernetesVersion, values, isUpgrade }
+}
+
+/**
+ * Renders one release of a chart as a target. `base` is the same release before further values were set. Its CRDs
+ * and dashboards are not rendered again.
+ */
+function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Installation): Task<ChartTarget> {
+  const { chart, definition, path, valuesFiles, files } = inputs
+  const { set: added = [] } = choice
+  const set = [...(definition.set ?? []), ...added]
+  const knownFiles = valuesFiles.filter(file => typeof file !== 'string')
+  const release = toRelease(inputs, choice)
+  const { name, namespace } = release
+  const built = yield* installRelease(chart, release, filePath => files.get(filePath), {
+    base,
+    onlyKinds: choice.onlyKinds,
+  })
+  const variants = memoize((setAsJson: string) =>
+    onceTask(() => deployRelease(inputs, { ...choice, set: [...added, ...JSON.parse(setAsJson)] }, built)),
+  )
+  return {
+    ...built,
+    ...createValueSearches(chart, release, further => variants(JSON.stringify(further))()),
+    inNamespace: otherNamespace => deployRelease(inputs, { ...choice, namespace: otherNamespace }),
+    asUpgrade: onceTask(() => deployRelease(inputs, { ...choice, isUpgrade: true }, built)),
+    coverChanges: counterpartOf => coverChanges({ chart, release, gaps: built.gaps }, counterpartOf),
+    source: 'chart',
+    path,
+    files: new Set(files.keys()),
+    chart,
+    release: name,
+    namespace,
+    set,
+    hasOwnNamespace: definition.namespace !== undefined,
+    gaps: [
+      ...valuesFiles.flatMap(file => (typeof file === 'string' ? createValuesGap(file, chart) : [])),
+      ...built.gaps,
+    ],
+    assumptions: [
+      describeRelease(
+        chart,
+        knownFiles.map(file => file.path),
+        set,
+        release,
+      ),
+      ...built.assumptions,
+    ],
+  }
+}
+
+const createValuesGap = (path: string, chart: Chart): Gap => ({
+  id: `values ${path}`,
+  reason: `the values in ${path.includes('://') ? shortPath(path, chart) : path}, which is not in these files`,
+  cause: { type: 'values', title: path },
+  scope: IN_TARGET,
+})
+
+const hasListItem = (text: string): boolean => /^ *- /m.test(text)
+
+/** The members of a release that try further values. */
+function createValueSearches(
+  chart: Chart,
+  release: Release,
+  withValues: ChartTarget['withValues'],
+): Pick<ChartTarget, 'withValues' | 'withTemplate' | 'findItemSwitches' | 'coverKinds'> {
+  const switches = memoize((template: ChartFile) => onceTask(() => findArgumentsToSwitchOn(chart, release, template)))
+  return {
+    withValues,
+    *withTemplate(template) {
+      const set = yield* switches(template)()
+      return set && { set, target: yield* withValues(set) }
+    },
+    findItemSwitches: templates => findSwitchArguments({ chart, release, templates: new Set(templates) }, hasListItem),
+    coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
+  }
+}
+
+const shortPath = (path: string, { folder }: Chart): string =>
+  path.includes('://') ? relativePath(folder, resolvePath(path)) : path.replace(toFolderPrefix(folder), '')
+
+/** What an answer says about a release with these files of values and arguments of --set. */
+export function describeRelease(
+  chart: Chart,
+  files: readonly string[],
+  set: readonly string[],
+  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
+): string {
+  const values = ['values.yaml', ...files.map(path => shortPath(path, chart)), ...set]
+  return `chart ${chart.name} with ${values.join(' + ')}, release ${name}, namespace ${namespace}`
+}
+
+/** Whether a file is the chart's own, one of a subchart, or has values for it. */
+export const isFileOfChart = ({ chart, definition }: InstallableChart, path: string): boolean =>
+  (definition.values ?? []).some(valuesFile => resolvePath(valuesFile) === path) ||
+  ([chart.folder, ...chart.subchartFolders].some(folder => path.startsWith(toFolderPrefix(folder))) &&
+    chart.files.some(file => file.path === path))

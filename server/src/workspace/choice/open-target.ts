@@ -1,0 +1,62 @@
+/** The objects that an editor shows and suggests before there is a question. */
+
+import type { ExplainOptions } from '../../api/explanation.ts'
+import { once } from '../../base/memoize.ts'
+import type { Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { type Cluster, placeInNamespace } from '../cluster.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { Target } from '../target.ts'
+import { joinTargets } from './chosen-cluster.ts'
+import { type ClusterChoice, chooseClusters } from './clusters.ts'
+import type { Query } from './query.ts'
+import { readDeclaredSubjects } from './subjects.ts'
+
+export interface OpenTarget {
+  snapshot: Snapshot
+  /** Those that the user has selected, or that contain the open file. */
+  chosen: readonly Target[]
+  /** Their objects, and those of the targets that can share their cluster. Of equal objects, the first counts. */
+  objects(): readonly KubernetesObject[]
+  cluster(): Cluster
+}
+
+const EVERYTHING: Query = { subjects: [] }
+
+/** Renders only the charts that are selected or open, because a repository can have a hundred. */
+export function* openTarget(snapshot: Snapshot, options: ExplainOptions): Task<OpenTarget> {
+  return toOpenTarget(snapshot, yield* chooseClusters(snapshot, { ...EVERYTHING, skipsCharts: true }, options), options)
+}
+
+/** The same for names to suggest. If only charts have any, as for a question in an audit policy, they are all rendered. */
+export function* targetWithNames(snapshot: Snapshot, options: ExplainOptions): Task<OpenTarget> {
+  const open = yield* openTarget(snapshot, options)
+  if (open.objects().some(object => object.rendered || object.memo(readDeclaredSubjects).length > 0)) return open
+  const choice = yield* chooseClusters(snapshot, EVERYTHING, { ...options, openFile: undefined })
+  return { ...toOpenTarget(snapshot, choice, options), chosen: open.chosen }
+}
+
+/**
+ * Merges the chosen clusters into one view for hovers and completion. The selected target comes first, or else
+ * those with the open file.
+ */
+function toOpenTarget(
+  snapshot: Snapshot,
+  { clusters, selected }: ClusterChoice,
+  { openFile, namespace }: ExplainOptions,
+): OpenTarget {
+  const targets = [...new Set(clusters.flatMap(cluster => cluster.targets))]
+  const chosen =
+    selected.length > 0
+      ? selected
+      : targets.filter(({ files }) => openFile !== undefined && files.has(resolvePath(openFile)))
+  const parts = [...new Set(clusters.flatMap(cluster => cluster.parts))]
+  const merged = once(() => joinTargets(snapshot, [...new Set([...chosen, ...targets])], parts))
+  return {
+    snapshot,
+    chosen,
+    objects: once(() => Array.from(merged().sources.keys(), object => placeInNamespace(object, namespace))),
+    cluster: () => (namespace === undefined ? merged().read() : merged().read().appliedTo(namespace)),
+  }
+}

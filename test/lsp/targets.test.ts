@@ -1,0 +1,153 @@
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import type { TargetOffer } from '../../server/src/lsp/protocol.ts'
+import { openChart, POLICY, RBAC, VALUES } from './chart.ts'
+import { startClient, URI } from './client.ts'
+
+const BASE = 'base/pods.yaml'
+const pod = (name: string) => `apiVersion: v1\nkind: Pod\nmetadata: { name: ${name}, namespace: a }\n`
+const DENY =
+  'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: deny, namespace: a }\nspec: { podSelector: {} }\n'
+
+const OVERLAYS = {
+  [BASE]: [pod('web'), pod('db'), DENY.replace('{}', '{}, ingress: []')].join('---\n'),
+  'base/kustomization.yaml': 'resources: [pods.yaml]\n',
+  'dev/kustomization.yaml': 'resources: [../base, all.yaml]\n',
+  'dev/all.yaml': DENY.replace('deny', 'all').replace('{}', '{}, ingress: [{}]'),
+  'prod/kustomization.yaml': 'resources: [../base]\n',
+}
+
+const REQUEST = 'a/web -> a/db 80'
+
+test('The open file selects its targets, until the user selects another', async () => {
+  const { current, explain, select, ask } = await openChart(OVERLAYS)
+  const offers = await ask<TargetOffer[]>('whichrule/targets', BASE)
+  assert.deepEqual(
+    offers.map(({ source, title }) => `${source} ${title}`),
+    ['kustomization dev', 'kustomization prod', 'chart shop'],
+  )
+  const about = async (file: string) => [(await current(file)).names, (await explain(file, REQUEST)).allowed]
+  assert.deepEqual(await about(BASE), [['dev', 'prod'], 'depends'])
+  assert.deepEqual(await about('dev/all.yaml'), [['dev'], true])
+  await select(BASE, offers[1]?.choice ?? null)
+  assert.deepEqual(await about('dev/all.yaml'), [['prod'], false])
+  assert.equal((await current(BASE)).isSelected, true)
+  await select(BASE, null)
+  assert.deepEqual(await about('dev/all.yaml'), [['dev'], true])
+})
+
+test('If the selected target is gone, the open file selects again', async () => {
+  const { current, select, uriOf } = await openChart()
+  for (const choice of [{ name: 'gone' }, { helm: uriOf('gone') }, { kustomize: uriOf('gone') }]) {
+    await select(RBAC, choice)
+    const { names, isSelected } = await current(RBAC)
+    assert.deepEqual([names, isSelected], [['shop'], false])
+  }
+})
+
+test('Values files are offered from the chart and around it, and any other can be selected', async () => {
+  const { ask, uriOf, select, explain, edit, problems, lenses, current } = await openChart({
+    '.hidden/port': 'db: { port: 1 }\n',
+  })
+  const helm = uriOf('shop')
+  const values = await ask<string[]>('whichrule/valuesFiles', POLICY, { helm })
+  assert.deepEqual(values, ['envs/prod.yaml', 'shop/ci/policy-values.yaml'].map(uriOf))
+  await select(POLICY, { helm, values, release: 'blog', namespace: 'news' })
+  const isAllowed = async (port: number) => (await explain(VALUES, `news/blog-web -> news/blog-db ${port}`)).allowed
+  assert.deepEqual([await isAllowed(5432), await isAllowed(6432)], [false, true])
+  assert.deepEqual(await lenses(POLICY), ['Selects blog-db'])
+  assert.match(
+    (await current(POLICY)).assumptions.join(),
+    /\+ ..\/envs\/prod.yaml \+ ci\/policy-values.yaml, release blog/,
+  )
+  edit('envs/prod.yaml', '6432', '643200')
+  assert.deepEqual(await problems(POLICY), ['18 apiserver/invalid'])
+  await select(POLICY, { helm, values: [...values, uriOf('.hidden/port')] })
+  assert.deepEqual([await isAllowed(1), await isAllowed(5432)], [true, false])
+})
+
+for (const where of ['node', 'browser'] as const)
+  test(`${where}: a saved choice is a target of the configuration`, async () => {
+    const { ask, uriOf, save, current, select, explain } = await openChart(OVERLAYS, where)
+    const choice = { name: 'live', helm: uriOf('shop'), values: [uriOf('envs/prod.yaml')], release: 'blog' }
+    assert.equal((await current(POLICY)).configuration, uriOf('.whichrule.yaml'))
+    const { text } = await ask<{ text: string }>('whichrule/saveTarget', POLICY, { choice, text: '# Ours' })
+    assert.equal(text, '# Ours\ntargets:\n  live:\n    helm: shop\n    values: [envs/prod.yaml]\n    release: blog\n')
+    await save('.whichrule.yaml', text)
+    assert.deepEqual((await current(POLICY)).names, ['live'])
+    assert.equal((await explain(POLICY, 'blog-web -> blog-db 5432')).allowed, false)
+    const offers = await ask<TargetOffer[]>('whichrule/targets', POLICY)
+    assert.deepEqual(
+      offers.map(({ title, description }) => description ?? title),
+      ['shop + envs/prod.yaml', 'dev', 'prod', 'shop'],
+    )
+    await select(POLICY, offers[1]?.choice ?? null)
+    assert.equal((await explain(POLICY, REQUEST)).allowed, true)
+  })
+
+const SAVED: [before: string, after: string | undefined][] = [
+  ['presets: [security]\n', 'presets: [security]\ntargets:\n  a:\n    kustomize: dev\n'],
+  ['targets:\n  b:\n    helm: x\n', 'targets:\n  b:\n    helm: x\n  a:\n    kustomize: dev\n'],
+  ['targets:\n  a:\n    helm: x\n', 'targets:\n  a:\n    kustomize: dev\n'],
+  ['presets: [\n', undefined],
+]
+for (const [text, after] of SAVED)
+  test(`Saving a choice in ${JSON.stringify(text)}`, async () => {
+    const { ask, uriOf } = await openChart()
+    const choice = { name: 'a', kustomize: uriOf('dev') }
+    assert.equal((await ask<{ text: string } | null>('whichrule/saveTarget', RBAC, { choice, text }))?.text, after)
+  })
+
+test('Charts are rendered for the configured version of Kubernetes', async () => {
+  const file = 'shop/templates/version.yaml'
+  const { current } = await openChart({
+    '.whichrule.yaml': 'kubernetesVersion: "1.31"\n',
+    [file]: '{{ fail .Capabilities.KubeVersion.Minor }}',
+  })
+  assert.match((await current(file)).gaps.join(), /\b31\b/)
+})
+
+test('A cluster answers in place of the files, and one that cannot be read changes nothing', async () => {
+  const text = [pod('web'), pod('db'), DENY].join('---\n')
+  const read = async (context: string) =>
+    context === 'eu' ? { text, unread: [] } : Promise.reject(new Error('no route'))
+  const { connection, open } = await startClient({ host: { clusters: { contexts: async () => ['eu'], read } } })
+  open(pod('web'))
+  const ask = <R>(method: string, params = {}) =>
+    connection.sendRequest<R>(`whichrule/${method}`, { textDocument: { uri: URI }, ...params })
+  assert.deepEqual(await ask('targets'), [])
+  const [offer] = await ask<TargetOffer[]>('targets', { clusters: true })
+  assert.deepEqual(await ask('selectTarget', { choice: offer?.choice }), { unread: [] })
+  assert.deepEqual(await ask('selectTarget', { choice: { context: 'us' } }), { problem: 'no route' })
+  assert.match(
+    JSON.stringify(await ask('explain', { request: REQUEST })),
+    /"Denied: .*ingress.*whichrule:\/cluster%20eu/,
+  )
+  assert.deepEqual(await ask('renderedText'), { text })
+})
+
+test('A template that an entry point installs is about that cluster, with its release and values', async () => {
+  const release = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: { name: blog, namespace: argocd }
+spec:
+  destination: { server: https://kubernetes.default.svc, namespace: news }
+  source:
+    repoURL: https://example.com/ours.git
+    path: shop
+    helm: { valueFiles: [ci/policy-values.yaml, ../envs/prod.yaml], valuesObject: { rbac: { rules: [] } } }
+`
+  const { current, explain, edit, lenses, ask, select, definition } = await openChart({
+    'clusters/eu/blog.yaml': release,
+  })
+  const [offer] = await ask<TargetOffer[]>('whichrule/targets', POLICY)
+  assert.deepEqual([offer?.source, (await current(POLICY)).names], ['entry point', [offer?.title]])
+  assert.deepEqual(await lenses(POLICY), ['Selects blog-db'])
+  assert.deepEqual(await definition(POLICY, 'port }}'), ['envs/prod.yaml:2'])
+  assert.deepEqual(await definition(RBAC, 'toYaml'), ['clusters/eu/blog.yaml:9'])
+  await select(POLICY, offer?.choice ?? null)
+  assert.equal((await current(POLICY)).isSelected, true)
+  assert.equal((await explain(POLICY, 'news/blog-web -> news/blog-db 6432')).allowed, true)
+  edit('envs/prod.yaml', '6432', '80')
+  assert.equal((await explain(POLICY, 'news/blog-web -> news/blog-db 6432')).allowed, false)
+})
