@@ -30,13 +30,13 @@ async function start() {
 test('The contexts of the kubeconfig can be selected', async () => {
   const offers = await (await start())<TargetOffer[]>('whichrule/targets', { clusters: true })
   assert.deepEqual(
-    offers.map(({ choice }) => choice),
+    offers.map(({ selection }) => selection),
     [{ context: 'gone' }, { context: 'prod-eu' }],
   )
 })
 
 test('If a cluster cannot be read, the message is that of kubectl', async () => {
-  const result = await (await start())<SelectResult>('whichrule/selectTarget', { choice: { context: 'gone' } })
+  const result = await (await start())<SelectResult>('whichrule/selectTarget', { selection: { context: 'gone' } })
   assert(result && 'problem' in result)
   assert.match(result.problem, /^kubectl failed\.\nThe connection to the server .* refused/)
 })

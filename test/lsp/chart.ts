@@ -11,7 +11,7 @@ import {
   type ExplainResult,
   FileRequest,
   FilesRequest,
-  type TargetChoice,
+  type SelectedTarget,
 } from '../../server/src/lsp/protocol.ts'
 import { startClient } from './client.ts'
 
@@ -71,7 +71,7 @@ export async function openChart(files: Record<string, string | Uint8Array> = {},
   }
   return {
     ...{ client, uriOf, textOf, edit, ask, current, placeOf, positionOf },
-    select: (path: string, choice: TargetChoice | null) => ask('whichrule/selectTarget', path, { choice }),
+    select: (path: string, selection: SelectedTarget | null) => ask('whichrule/selectTarget', path, { selection }),
     /** Changes a file on the disk, and waits until the server has read it. */
     async save(path: string, content: string | Uint8Array) {
       write(path, content)

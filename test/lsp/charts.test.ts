@@ -196,7 +196,7 @@ test('An answer offers the value that switches a policy on, and selecting it cha
   assert.ok(followUp && 'target' in followUp)
   assert.equal(followUp.title, 'Ask with networkPolicy.enabled=true')
   assert.equal((await explain(WORKLOADS, request)).allowed, true)
-  await ask('whichrule/selectTarget', WORKLOADS, { choice: followUp.target })
+  await ask('whichrule/selectTarget', WORKLOADS, { selection: followUp.target })
   assert.equal((await explain(WORKLOADS, request)).allowed, false)
 })
 

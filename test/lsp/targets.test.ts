@@ -29,7 +29,7 @@ test('The open file selects its targets, until the user selects another', async 
   const about = async (file: string) => [(await current(file)).names, (await explain(file, REQUEST)).allowed]
   assert.deepEqual(await about(BASE), [['dev', 'prod'], 'depends'])
   assert.deepEqual(await about('dev/all.yaml'), [['dev'], true])
-  await select(BASE, offers[1]?.choice ?? null)
+  await select(BASE, offers[1]?.selection ?? null)
   assert.deepEqual(await about('dev/all.yaml'), [['prod'], false])
   assert.equal((await current(BASE)).isSelected, true)
   await select(BASE, null)
@@ -38,8 +38,8 @@ test('The open file selects its targets, until the user selects another', async 
 
 test('If the selected target is gone, the open file selects again', async () => {
   const { current, select, uriOf } = await openChart()
-  for (const choice of [{ name: 'gone' }, { helm: uriOf('gone') }, { kustomize: uriOf('gone') }]) {
-    await select(RBAC, choice)
+  for (const selection of [{ name: 'gone' }, { helm: uriOf('gone') }, { kustomize: uriOf('gone') }]) {
+    await select(RBAC, selection)
     const { names, isSelected } = await current(RBAC)
     assert.deepEqual([names, isSelected], [['shop'], false])
   }
@@ -69,9 +69,9 @@ test('Values files are offered from the chart and around it, and any other can b
 for (const where of ['node', 'browser'] as const)
   test(`${where}: a saved choice is a target of the configuration`, async () => {
     const { ask, uriOf, save, current, select, explain } = await openChart(OVERLAYS, where)
-    const choice = { name: 'live', helm: uriOf('shop'), values: [uriOf('envs/prod.yaml')], release: 'blog' }
+    const selection = { name: 'live', helm: uriOf('shop'), values: [uriOf('envs/prod.yaml')], release: 'blog' }
     assert.equal((await current(POLICY)).configuration, uriOf('.whichrule.yaml'))
-    const { text } = await ask<{ text: string }>('whichrule/saveTarget', POLICY, { choice, text: '# Ours' })
+    const { text } = await ask<{ text: string }>('whichrule/saveTarget', POLICY, { selection, text: '# Ours' })
     assert.equal(text, '# Ours\ntargets:\n  live:\n    helm: shop\n    values: [envs/prod.yaml]\n    release: blog\n')
     await save('.whichrule.yaml', text)
     assert.deepEqual((await current(POLICY)).names, ['live'])
@@ -81,7 +81,7 @@ for (const where of ['node', 'browser'] as const)
       offers.map(({ title, description }) => description ?? title),
       ['shop + envs/prod.yaml', 'dev', 'prod', 'shop'],
     )
-    await select(POLICY, offers[1]?.choice ?? null)
+    await select(POLICY, offers[1]?.selection ?? null)
     assert.equal((await explain(POLICY, REQUEST)).allowed, true)
   })
 
@@ -94,8 +94,8 @@ const SAVED: [before: string, after: string | undefined][] = [
 for (const [text, after] of SAVED)
   test(`Saving a choice in ${JSON.stringify(text)}`, async () => {
     const { ask, uriOf } = await openChart()
-    const choice = { name: 'a', kustomize: uriOf('dev') }
-    assert.equal((await ask<{ text: string } | null>('whichrule/saveTarget', RBAC, { choice, text }))?.text, after)
+    const selection = { name: 'a', kustomize: uriOf('dev') }
+    assert.equal((await ask<{ text: string } | null>('whichrule/saveTarget', RBAC, { selection, text }))?.text, after)
   })
 
 test('Charts are rendered for the configured version of Kubernetes', async () => {
@@ -117,8 +117,8 @@ test('A cluster answers in place of the files, and one that cannot be read chang
     connection.sendRequest<R>(`whichrule/${method}`, { textDocument: { uri: URI }, ...params })
   assert.deepEqual(await ask('targets'), [])
   const [offer] = await ask<TargetOffer[]>('targets', { clusters: true })
-  assert.deepEqual(await ask('selectTarget', { choice: offer?.choice }), { unread: [] })
-  assert.deepEqual(await ask('selectTarget', { choice: { context: 'us' } }), { problem: 'no route' })
+  assert.deepEqual(await ask('selectTarget', { selection: offer?.selection }), { unread: [] })
+  assert.deepEqual(await ask('selectTarget', { selection: { context: 'us' } }), { problem: 'no route' })
   assert.match(
     JSON.stringify(await ask('explain', { request: REQUEST })),
     /"Denied: .*ingress.*whichrule:\/cluster%20eu/,
@@ -145,7 +145,7 @@ spec:
   assert.deepEqual(await lenses(POLICY), ['Selects blog-db'])
   assert.deepEqual(await definition(POLICY, 'port }}'), ['envs/prod.yaml:2'])
   assert.deepEqual(await definition(RBAC, 'toYaml'), ['clusters/eu/blog.yaml:9'])
-  await select(POLICY, offer?.choice ?? null)
+  await select(POLICY, offer?.selection ?? null)
   assert.equal((await current(POLICY)).isSelected, true)
   assert.equal((await explain(POLICY, 'news/blog-web -> news/blog-db 6432')).allowed, true)
   edit('envs/prod.yaml', '6432', '80')

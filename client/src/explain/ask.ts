@@ -123,13 +123,13 @@ async function findAcceptedChoice(
   examplesShown: Promise<void>,
 ): Promise<RequestChoice> {
   const selected = picker.selectedItems[0]?.choice
-  const isDefault = !selected || isSameChoice(selected, picker.items[0]?.choice)
+  const isDefault = !selected || isSameSelection(selected, picker.items[0]?.choice)
   if (picker.value.trim() !== '' || !isDefault) return selected ?? TYPED
   await examplesShown
   return picker.items[0]?.choice ?? TYPED
 }
 
-const isSameChoice = (a: RequestChoice | undefined, b: RequestChoice | undefined): boolean =>
+const isSameSelection = (a: RequestChoice | undefined, b: RequestChoice | undefined): boolean =>
   a?.kind === b?.kind && a?.label === b?.label
 
 /** The text for the box, if the user has to finish the request of this row. */
@@ -165,8 +165,8 @@ function showChoices(picker: QuickPick<RequestItem>, groups: readonly ChoiceGrou
     ...choices.map(itemOf),
   ])
   const active = picker.activeItems[0]?.choice
-  const keepsActiveRow = picker.value.trim() === '' && active && !isSameChoice(active, picker.items[0]?.choice)
-  const kept = keepsActiveRow ? items.find(({ choice }) => isSameChoice(choice, active)) : undefined
+  const keepsActiveRow = picker.value.trim() === '' && active && !isSameSelection(active, picker.items[0]?.choice)
+  const kept = keepsActiveRow ? items.find(({ choice }) => isSameSelection(choice, active)) : undefined
   picker.items = items
   picker.activeItems = kept ? [kept] : items.slice(0, 1)
 }

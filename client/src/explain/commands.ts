@@ -48,7 +48,7 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
       if (!session.current) return
       const { uri, kind, document, request } = session.current
       if ('target' in followUp)
-        await commands.executeCommand('whichrule.selectTarget', { uri, choice: followUp.target })
+        await commands.executeCommand('whichrule.selectTarget', { uri, selection: followUp.target })
       await show({ uri, kind, document, request: 'request' in followUp ? followUp.request : request })
     }),
     registerCommand('whichrule.showWhy', (uri: string, request: string, document: number) =>

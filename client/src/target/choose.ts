@@ -1,5 +1,5 @@
 import { l10n, type QuickPickItem, QuickPickItemKind, ThemeIcon, Uri, window, workspace } from 'vscode'
-import type { CurrentTarget, TargetChoice, TargetOffer } from '../../../server/src/lsp/protocol.ts'
+import type { CurrentTarget, SelectedTarget, TargetOffer } from '../../../server/src/lsp/protocol.ts'
 import { askForNamespaceOrRelease, type Choosing, chooseValuesFiles, saveTarget } from './release.ts'
 import { formatCurrentTarget, lastUriSegment } from './texts.ts'
 
@@ -32,16 +32,16 @@ const HEADINGS: Record<TargetOffer['source'], string> = {
 const section = (label: string, items: readonly ActionItem[]): ActionItem[] =>
   items.length > 0 ? [{ label, kind: QuickPickItemKind.Separator }, ...items] : []
 
-const keyOf = ({ name, kustomize, helm, context }: TargetChoice = {}) => name ?? kustomize ?? helm ?? context
+const keyOf = ({ name, kustomize, helm, context }: SelectedTarget = {}) => name ?? kustomize ?? helm ?? context
 
 function itemsOf(choosing: Choosing, current: CurrentTarget, offers: readonly TargetOffer[]): ActionItem[] {
-  const toItem = ({ source, title, description, choice }: TargetOffer): ActionItem => {
-    const isNow = current.isSelected && keyOf(choice) === keyOf(current.choice)
+  const toItem = ({ source, title, description, selection }: TargetOffer): ActionItem => {
+    const isNow = current.isSelected && keyOf(selection) === keyOf(current.selection)
     return {
       label: title,
       description: [description ?? [], isNow ? l10n.t('now') : []].flat().join(' · '),
       async run() {
-        const chosen = isNow && source === 'chart' ? (current.choice ?? choice) : choice
+        const chosen = isNow && source === 'chart' ? (current.selection ?? selection) : selection
         await choosing.select(chosen)
         if (source === 'chart') await chooseValuesFiles(choosing, chosen, 'if found')
       },
@@ -64,34 +64,36 @@ function itemsOf(choosing: Choosing, current: CurrentTarget, offers: readonly Ta
   ]
 }
 
-function settingsOf(choosing: Choosing, { choice, configuration, objectsUri }: CurrentTarget): ActionItem[] {
-  if (!choice) return []
+function settingsOf(choosing: Choosing, { selection, configuration, objectsUri }: CurrentTarget): ActionItem[] {
+  if (!selection) return []
   const item = (icon: string, label: string, description: string, run: ActionItem['run']): ActionItem => ({
     ...{ label, description, run },
     iconPath: new ThemeIcon(icon),
   })
   // After a change, it is no longer what the configuration has under this name.
-  const { name, ...unnamedChoice } = choice
+  const { name, ...defaultReleaseOptions } = selection
   const open = l10n.t('as the question tells')
-  const values = ['values.yaml', ...(unnamedChoice.values ?? []).map(lastUriSegment)].join(' + ')
+  const values = ['values.yaml', ...(defaultReleaseOptions.values ?? []).map(lastUriSegment)].join(' + ')
   const ofChart = [
-    item('files', l10n.t('Values Files...'), values, () => chooseValuesFiles(choosing, unnamedChoice, 'always')),
-    item('tag', l10n.t('Release Name...'), unnamedChoice.release ?? open, () =>
-      askForNamespaceOrRelease(choosing, unnamedChoice, 'release'),
+    item('files', l10n.t('Values Files...'), values, () =>
+      chooseValuesFiles(choosing, defaultReleaseOptions, 'always'),
     ),
-    item('symbol-namespace', l10n.t('Namespace...'), unnamedChoice.namespace ?? open, () =>
-      askForNamespaceOrRelease(choosing, unnamedChoice, 'namespace'),
+    item('tag', l10n.t('Release Name...'), defaultReleaseOptions.release ?? open, () =>
+      askForNamespaceOrRelease(choosing, defaultReleaseOptions, 'release'),
+    ),
+    item('symbol-namespace', l10n.t('Namespace...'), defaultReleaseOptions.namespace ?? open, () =>
+      askForNamespaceOrRelease(choosing, defaultReleaseOptions, 'namespace'),
     ),
   ]
   return [
-    ...(unnamedChoice.helm === undefined ? [] : ofChart),
+    ...(defaultReleaseOptions.helm === undefined ? [] : ofChart),
     ...(objectsUri === undefined
       ? []
       : [item('go-to-file', l10n.t('Open Its Objects'), '', () => window.showTextDocument(Uri.parse(objectsUri)))]),
     ...(name === undefined
       ? [
           item('save', l10n.t('Save to .whichrule.yaml...'), '', () =>
-            saveTarget(choosing, unnamedChoice, Uri.parse(configuration)),
+            saveTarget(choosing, defaultReleaseOptions, Uri.parse(configuration)),
           ),
         ]
       : []),

@@ -1,7 +1,7 @@
 /** The steps after the first list: the values, name and namespace of a release, and saving a choice. */
 import { l10n, type QuickPickItem, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode'
 import { isDns1123Label, isDns1123Subdomain } from '../../../server/src/kubernetes/names.ts'
-import type { TargetChoice } from '../../../server/src/lsp/protocol.ts'
+import type { SelectedTarget } from '../../../server/src/lsp/protocol.ts'
 import { askForText, notify } from '../notifications.ts'
 import type { Server } from '../server.ts'
 import { lastUriSegment, suggestTargetName } from './texts.ts'
@@ -10,16 +10,16 @@ export interface Choosing {
   server: Server
   textDocument: { uri: string }
   /** null: the open file selects the target. */
-  select(choice: TargetChoice | null): Promise<void>
+  select(selection: SelectedTarget | null): Promise<void>
 }
 
 /** Files that were selected before keep their order, and new ones override them. */
 export async function chooseValuesFiles(
   { server, textDocument, select }: Choosing,
-  choice: TargetChoice,
+  selection: SelectedTarget,
   when: 'always' | 'if found',
 ): Promise<void> {
-  const { helm = '', values: before = [] } = choice
+  const { helm = '', values: before = [] } = selection
   const valuesFiles = (await server.ask<string[]>('whichrule/valuesFiles', { textDocument, helm })) ?? []
   if (valuesFiles.length === 0 && when === 'if found') return
   const items: (QuickPickItem & { uri?: string })[] = [...new Set([...before, ...valuesFiles])].map(uri => ({
@@ -43,7 +43,7 @@ export async function chooseValuesFiles(
       })
     : undefined
   const values = items.flatMap(item => (picked.includes(item) && item.uri) || [])
-  await select({ ...choice, values: [...new Set([...values, ...(others ?? []).map(String)])] })
+  await select({ ...selection, values: [...new Set([...values, ...(others ?? []).map(String)])] })
 }
 
 const NAMES = {
@@ -59,18 +59,22 @@ const NAMES = {
   },
 }
 
-export async function askForNamespaceOrRelease({ select }: Choosing, choice: TargetChoice, key: keyof typeof NAMES) {
+export async function askForNamespaceOrRelease(
+  { select }: Choosing,
+  selection: SelectedTarget,
+  key: keyof typeof NAMES,
+) {
   const { title, problem, isValid } = NAMES[key]
   const text = await askForText({
     title,
-    value: choice[key],
+    value: selection[key],
     prompt: l10n.t('If it is empty, each question can tell it.'),
     validateInput: text => (text === '' || isValid(text) ? undefined : problem),
   })
-  if (text !== undefined) await select({ ...choice, [key]: text || undefined })
+  if (text !== undefined) await select({ ...selection, [key]: text || undefined })
 }
 
-export async function saveTarget({ server, textDocument, select }: Choosing, given: TargetChoice, file: Uri) {
+export async function saveTarget({ server, textDocument, select }: Choosing, given: SelectedTarget, file: Uri) {
   const name = await askForText({
     title: l10n.t('Enter a name for the target'),
     value: suggestTargetName(given),
@@ -78,15 +82,15 @@ export async function saveTarget({ server, textDocument, select }: Choosing, giv
     validateInput: text => (text.trim() === '' ? l10n.t('Enter a name, such as production.') : undefined),
   })
   if (name === undefined) return
-  const choice = { ...given, name: name.trim() }
+  const selection = { ...given, name: name.trim() }
   const creation = new WorkspaceEdit()
   creation.createFile(file, { ignoreIfExists: true })
   await workspace.applyEdit(creation)
   const editor = await window.showTextDocument(file)
   const { document } = editor
-  const params = { textDocument, choice, text: document.getText() }
+  const params = { textDocument, selection, text: document.getText() }
   const saved = await server.ask<{ text: string } | null>('whichrule/saveTarget', params)
   if (!saved) return void notify('error', l10n.t('The target is not saved. Fix the errors in this file first.'))
   await editor.edit(edit => edit.replace(new Range(0, 0, document.lineCount, 0), saved.text))
-  if (await document.save()) await select(choice)
+  if (await document.save()) await select(selection)
 }

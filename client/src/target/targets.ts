@@ -1,5 +1,5 @@
 import { commands, EventEmitter, type ExtensionContext, l10n, ProgressLocation, Uri, window, workspace } from 'vscode'
-import type { SelectResult, TargetChoice } from '../../../server/src/lsp/protocol.ts'
+import type { SelectedTarget, SelectResult } from '../../../server/src/lsp/protocol.ts'
 import { isSentToServer } from '../languages.ts'
 import { notify, showProgress } from '../notifications.ts'
 import type { Policies } from '../policies.ts'
@@ -10,7 +10,7 @@ import { showTargetStatus } from './status.ts'
 /** The selected target, and the file in which it was selected. */
 interface Selected {
   uri: string
-  choice: TargetChoice | null
+  selection: SelectedTarget | null
 }
 
 const SELECTED = 'whichrule.target'
@@ -19,13 +19,13 @@ const SELECTED = 'whichrule.target'
 export function registerTargetCommands(context: ExtensionContext, server: Server, policies: Policies): void {
   const read = new EventEmitter<Uri>()
 
-  async function select({ uri, choice }: Selected): Promise<void> {
-    const params = { textDocument: { uri }, choice }
-    const result = await (choice?.context === undefined
+  async function select({ uri, selection }: Selected): Promise<void> {
+    const params = { textDocument: { uri }, selection }
+    const result = await (selection?.context === undefined
       ? server.ask<SelectResult>('whichrule/selectTarget', params)
-      : readCluster(server, params, choice.context))
+      : readCluster(server, params, selection.context))
     if (!result || 'problem' in result) return
-    await context.workspaceState.update(SELECTED, choice ? { uri, choice } : undefined)
+    await context.workspaceState.update(SELECTED, selection ? { uri, selection } : undefined)
     for (const { uri } of workspace.textDocuments) if (uri.scheme === 'whichrule') read.fire(uri)
   }
 
@@ -39,7 +39,7 @@ export function registerTargetCommands(context: ExtensionContext, server: Server
     const uri = isOfCluster && before ? before.uri : document.uri.toString()
     // The server only answers for files that are loaded.
     if (isOfCluster) await workspace.openTextDocument(Uri.parse(uri))
-    await showTargetPicker({ server, textDocument: { uri }, select: choice => select({ uri, choice }) })
+    await showTargetPicker({ server, textDocument: { uri }, select: selection => select({ uri, selection }) })
   }
 
   showTargetStatus(context, server, policies)

@@ -1,6 +1,6 @@
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 import { shortenList } from '../../../server/src/base/wording.ts'
-import type { CurrentTarget, TargetChoice } from '../../../server/src/lsp/protocol.ts'
+import type { CurrentTarget, SelectedTarget } from '../../../server/src/lsp/protocol.ts'
 
 export const lastUriSegment = (uri: string): string => {
   const name = uri.slice(uri.lastIndexOf('/') + 1)
@@ -12,10 +12,10 @@ export const lastUriSegment = (uri: string): string => {
 }
 
 /** "overlays/prod", "charts/shop + values-prod.yaml", "3 targets", or "no chart or overlay". */
-export function formatCurrentTarget({ names, choice }: CurrentTarget): string {
+export function formatCurrentTarget({ names, selection }: CurrentTarget): string {
   const [name = 'no chart or overlay', ...others] = names
   if (others.length > 0) return `${names.length} targets`
-  const { values = [], set = [] } = choice && choice.name === undefined ? choice : {}
+  const { values = [], set = [] } = selection && selection.name === undefined ? selection : {}
   return [name, ...values.map(lastUriSegment), ...set].join(' + ')
 }
 
@@ -42,7 +42,7 @@ export function formatTargetStatus(current: CurrentTarget): { text: string; tool
 }
 
 /** For the configuration: "shop-prod" for the chart shop with values-prod.yaml. */
-export function suggestTargetName({ kustomize, helm, context, release, values = [] }: TargetChoice): string {
+export function suggestTargetName({ kustomize, helm, context, release, values = [] }: SelectedTarget): string {
   const variants = values.map(valuesUri => lastUriSegment(valuesUri).replace(/[-._]?values[-._]?|\.?ya?ml$/g, ''))
   return [release ?? context ?? lastUriSegment(kustomize ?? helm ?? ''), ...variants].filter(Boolean).join('-')
 }

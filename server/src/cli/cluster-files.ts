@@ -8,7 +8,7 @@ import { memoizeByObject } from '../base/memoize.ts'
 import { createReuse } from '../base/reuse.ts'
 import { runSync } from '../base/task.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
-import { toReleaseChoice } from '../workspace/charts/chart-target.ts'
+import { toReleaseOptions } from '../workspace/charts/chart-target.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
 import { getDownloads } from '../workspace/downloads.ts'
 import { findEntryPoints } from '../workspace/gitops/entry-points.ts'
@@ -46,7 +46,7 @@ export function findEntryPointFiles(definition: TargetDefinition, reader: ChartR
   )
   const settings = {
     definitions: [definition],
-    kubernetesVersion: toReleaseChoice({}).kubernetesVersion,
+    kubernetesVersion: toReleaseOptions({}).kubernetesVersion,
     structure: {},
   }
   const { entryPoints: deployed } = runSync(findEntryPoints(project, settings, createReuse()))

@@ -8,7 +8,7 @@ import { runUninterrupted } from '../node/files/uninterrupted.ts'
 import { type ClusterQuestion, readCluster } from '../node/targets/cluster.ts'
 import { runHelm, runKustomize } from '../node/targets/external.ts'
 import { RenderError } from '../node/targets/run-tool.ts'
-import { describeRelease, toReleaseChoice } from '../workspace/charts/chart-target.ts'
+import { describeRelease, toReleaseOptions } from '../workspace/charts/chart-target.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { CommandError } from './command.ts'
 import { formatTargetOption, type NamedTarget } from './target.ts'
@@ -57,7 +57,7 @@ async function run(
   question: ClusterQuestion,
 ) {
   const { name, kustomize, helm, context = '', values = [], set = [] } = target
-  const { kubernetesVersion, namespace = 'default' } = toReleaseChoice(options)
+  const { kubernetesVersion, namespace = 'default' } = toReleaseOptions(options)
   if (kustomize !== undefined) {
     const outputOf = { name: name ?? kustomize, assumptions: [] }
     return { uri: `<kubectl kustomize ${kustomize || '.'}>`, text: await runKustomize(kustomize, cwd), outputOf }

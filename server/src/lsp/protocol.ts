@@ -279,14 +279,14 @@ export const DocumentInfoRequest = new RequestType<{ textDocument: { uri: string
 type InFile<T = unknown> = { textDocument: { uri: string } } & T
 
 /** A name of the configuration, a definition with URIs in place of paths, or a context of kubectl. */
-export type TargetChoice = TargetDefinition & { context?: string | undefined }
+export type SelectedTarget = TargetDefinition & { context?: string | undefined }
 
 export interface TargetOffer {
   source: 'configuration' | 'cluster' | Exclude<TargetSummary['source'], 'files' | 'output'>
   title: string
   /** For a target that the configuration names, it lists the folder and values files, or the context. */
   description?: string
-  choice: TargetChoice
+  selection: SelectedTarget
 }
 
 /** What can be selected for a file. With `clusters`, kubectl runs to list its contexts. */
@@ -305,7 +305,7 @@ export type SelectResult = { unread: string[] } | { problem: string } | null
  * From now on, answers in the file and its related files are about this target. With null, they are about the open
  * file's target again.
  */
-export const SelectTargetRequest = new RequestType<InFile<{ choice: TargetChoice | null }>, SelectResult, void>(
+export const SelectTargetRequest = new RequestType<InFile<{ selection: SelectedTarget | null }>, SelectResult, void>(
   'whichrule/selectTarget',
 )
 
@@ -316,7 +316,7 @@ export interface CurrentTarget {
   /** It is true if the user has selected the target, and false if it follows from the open file. */
   isSelected: boolean
   /** Absent unless there is exactly one target. */
-  choice?: TargetChoice | undefined
+  selection?: SelectedTarget | undefined
   assumptions: string[]
   gaps: string[]
   /** The URI of the file's .whichrule.yaml, even if it does not exist yet. */
@@ -329,7 +329,7 @@ export const CurrentTargetRequest = new RequestType<InFile, CurrentTarget | null
 
 /** The text of a configuration after a choice with a name is added to it; null if it has a syntax error. */
 export const SaveTargetRequest = new RequestType<
-  InFile<{ choice: TargetChoice; text: string }>,
+  InFile<{ selection: SelectedTarget; text: string }>,
   { text: string } | null,
   void
 >('whichrule/saveTarget')

@@ -1,11 +1,11 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { Task } from '../base/task.ts'
 import { isChart, isFileOfChart } from '../workspace/charts/chart-target.ts'
-import { type OpenTarget, openTarget } from '../workspace/choice/open-target.ts'
 import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { snapshotForTarget } from '../workspace/snapshot.ts'
 import type { Target } from '../workspace/target.ts'
+import { type OpenTarget, openTarget } from '../workspace/target-selection/open-target.ts'
 import { targetOptionForFiles } from './selection.ts'
 import type { OpenText } from './session.ts'
 
@@ -18,18 +18,18 @@ export interface QueryContext {
 /** Returns the selected live cluster, or else waits until all files were read. */
 export async function awaitQueryContext(text: OpenText): Promise<QueryContext> {
   const { session, uri, options } = text
-  const { choice, cluster } = session.selections.selectionFor(uri) ?? {}
+  const { selection, cluster } = session.selections.selectionFor(uri) ?? {}
   if (cluster) {
     const kubernetesVersion = cluster.cluster?.version ?? options.kubernetesVersion
-    return { snapshot: cluster.snapshot, options: { ...options, kubernetesVersion, namespace: choice?.namespace } }
+    return { snapshot: cluster.snapshot, options: { ...options, kubernetesVersion, namespace: selection?.namespace } }
   }
   return currentQueryContext(text, await session.workspace.whenRead(uri))
 }
 
 /** Returns the context in a snapshot without waiting. A selected live cluster is ignored. */
 export function currentQueryContext({ session, uri, options }: OpenText, snapshot: Snapshot): QueryContext {
-  const { choice } = session.selections.selectionFor(uri) ?? {}
-  const target = targetOptionForFiles(choice, snapshot)
+  const { selection } = session.selections.selectionFor(uri) ?? {}
+  const target = targetOptionForFiles(selection, snapshot)
   return {
     snapshot: snapshotForTarget(snapshot, { target }),
     options: { ...options, target, openFile: uri },

@@ -11,7 +11,7 @@ import { editedFile } from '../workspace/source-file.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { ClusterObjects, Environment } from './environment.ts'
 import type { Workspace } from './files/workspace.ts'
-import { RENDERED_SCHEME, type TargetChoice } from './protocol.ts'
+import { RENDERED_SCHEME, type SelectedTarget } from './protocol.ts'
 
 /** What a cluster had when it was selected. */
 export interface LiveCluster extends ClusterObjects {
@@ -20,7 +20,7 @@ export interface LiveCluster extends ClusterObjects {
 }
 
 export interface Selected {
-  choice: TargetChoice
+  selection: SelectedTarget
   cluster?: LiveCluster | undefined
 }
 
@@ -31,7 +31,7 @@ export interface Selections {
    * Without a choice, answers are about the open file's target again. Rejects if a cluster cannot be read, and then
    * nothing changes.
    */
-  select(uri: string, choice: TargetChoice | undefined, signal: AbortSignal): Promise<void>
+  select(uri: string, selection: SelectedTarget | undefined, signal: AbortSignal): Promise<void>
 }
 
 /**
@@ -41,19 +41,21 @@ export interface Selections {
 export function createTargetSelections(host: Environment, workspace: Workspace): Selections {
   let selected: (Selected & { uri: string }) | undefined
   // The workspace forgets the selected values files whenever it is read again.
-  workspace.onListed(() => selected && void workspace.addValues(selected.uri, selected.choice.values ?? []))
+  workspace.onListed(() => selected && void workspace.addValues(selected.uri, selected.selection.values ?? []))
   return {
     selectionFor(uri) {
       const isRelated = selected && workspace.groupNameOf(selected.uri) === workspace.groupNameOf(uri)
       // The text with a live cluster's objects is in a group of its own, but the selection also applies to it.
       return isRelated || selected?.cluster?.uri === uri ? selected : undefined
     },
-    async select(uri, choice, signal) {
+    async select(uri, selection, signal) {
       const cluster =
-        choice?.context === undefined ? undefined : await readCluster(host, choice.context, choice.namespace, signal)
-      await workspace.addValues(uri, choice?.values ?? [])
+        selection?.context === undefined
+          ? undefined
+          : await readCluster(host, selection.context, selection.namespace, signal)
+      await workspace.addValues(uri, selection?.values ?? [])
       signal.throwIfAborted()
-      selected = choice && { uri, choice, cluster }
+      selected = selection && { uri, selection, cluster }
     },
   }
 }
@@ -87,27 +89,30 @@ async function readCluster(
  * Converts a choice to the option `target` of a question. Returns undefined if there is no choice, if it is a live
  * cluster, or if the files no longer have the target.
  */
-export function targetOptionForFiles(choice: TargetChoice | undefined, snapshot: Snapshot): ExplainOptions['target'] {
-  if (!choice || choice.context !== undefined) return undefined
-  const { name, kustomize, helm } = choice
+export function targetOptionForFiles(
+  selection: SelectedTarget | undefined,
+  snapshot: Snapshot,
+): ExplainOptions['target'] {
+  if (!selection || selection.context !== undefined) return undefined
+  const { name, kustomize, helm } = selection
   if (name !== undefined) return snapshot.settings.targets?.some(target => target.name === name) ? name : undefined
-  if (helm !== undefined) return snapshot.project().charts.folders.has(folderPath(helm)) ? choice : undefined
+  if (helm !== undefined) return snapshot.project().charts.folders.has(folderPath(helm)) ? selection : undefined
   const path = folderPath(kustomize ?? '')
   // A known overlay is selected by its name, which keeps the other targets of its cluster in the answer.
   if (runSync(snapshot.targets()).built.some(target => target.path === path)) return snapshot.nameOf(path)
   // A configuration that lists targets hides the others, but the user can still select one of them.
   const targets = runSync(snapshot.withDefinitions(undefined).targets()).built
-  return targets.some(target => target.path === path) ? choice : undefined
+  return targets.some(target => target.path === path) ? selection : undefined
 }
 
 /**
  * Returns the snapshot in which the file at `uri` is checked. The files of a selected chart are also checked with its
  * values and release name. Others keep their own targets.
  */
-export function snapshotWithTarget(choice: TargetDefinition | undefined, snapshot: Snapshot, uri: string): Snapshot {
+export function snapshotWithTarget(selection: TargetDefinition | undefined, snapshot: Snapshot, uri: string): Snapshot {
   // A target with a name comes from .whichrule.yaml, so the snapshot already has it.
-  if (choice?.helm === undefined || choice.name !== undefined) return snapshot
-  const withSelectedChart = snapshot.withDefinitions([choice])
+  if (selection?.helm === undefined || selection.name !== undefined) return snapshot
+  const withSelectedChart = snapshot.withDefinitions([selection])
   const { charts } = runSync(withSelectedChart.targets())
   return charts.some(chart => isFileOfChart(chart, resolvePath(uri))) ? withSelectedChart : snapshot
 }

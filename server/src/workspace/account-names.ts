@@ -8,13 +8,13 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { createReader } from '../objects/struct-reader.ts'
 import type { MeantUser } from '../request/user.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { type InstallableChart, toReleaseChoice } from './charts/chart-target.ts'
-import { chooseRelease } from './choice/releases.ts'
-import { type DeclaredSubject, findMatches } from './choice/subjects.ts'
+import { type InstallableChart, toReleaseOptions } from './charts/chart-target.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 import type { Target } from './target.ts'
 import { isEntryPoint, isSwitchedOn } from './target.ts'
+import { chooseRelease } from './target-selection/releases.ts'
+import { type DeclaredSubject, findMatches } from './target-selection/subjects.ts'
 
 /**
  * Resolves the name after --as to a full user name. A short name means a service account, unless a binding or an audit
@@ -64,9 +64,9 @@ function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredSubj
   if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
   const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
   const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isSpelled(chart))
-  const choice = toReleaseChoice({})
+  const releaseOptions = toReleaseOptions({})
   const releases = yield* mapTask(likely, chart =>
-    isSpelled(chart) ? chooseRelease(chart, [subject], choice) : chart.deploy(choice),
+    isSpelled(chart) ? chooseRelease(chart, [subject], releaseOptions) : chart.deploy(releaseOptions),
   )
   // The namespace of a release is up to the question, unless the user has set it.
   return releases.flatMap((release, i) =>

@@ -10,9 +10,8 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { listSelectorAdditions } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
-import { isChart, isFileOfChart, type ReleaseChoice, toReleaseChoice } from './charts/chart-target.ts'
+import { isChart, isFileOfChart, type ReleaseOptions, toReleaseOptions } from './charts/chart-target.ts'
 import { type CheckedRelease, listCheckedReleases } from './charts/checked-release.ts'
-import { isAsWritten } from './choice/chosen-cluster.ts'
 import type { Cluster } from './cluster.ts'
 import { findApplicationObjects } from './gitops/read-applications.ts'
 import { hasPatchDirective } from './kustomize/directives.ts'
@@ -21,6 +20,7 @@ import type { Snapshot } from './snapshot.ts'
 import { listDocumentObjects } from './source-file.ts'
 import type { Target } from './target.ts'
 import { isEntryPoint, isSwitchedOn } from './target.ts'
+import { isAsWritten } from './target-selection/chosen-cluster.ts'
 
 export interface BuiltObject {
   object: KubernetesObject
@@ -45,15 +45,15 @@ export function* findBuiltObjects(
   const path = snapshot.files.get(source.uri)?.path ?? ''
   const { charts, includedCharts, grouped } = yield* snapshot.targets()
   yield* grouped()
-  const choice = toReleaseChoice(options)
+  const releaseOptions = toReleaseOptions(options)
   // What includes a chart can switch off a policy that its other users get.
   const releases = yield* mapTask(
     [...charts, ...includedCharts].filter(chart => isFileOfChart(chart, path)),
-    chart => listCheckedReleases(chart, choice, path),
+    chart => listCheckedReleases(chart, releaseOptions, path),
   )
   const { target: name } = options
   return snapshot
-    .memo(createBuiltObjectFinder)(source, releases, choice)
+    .memo(createBuiltObjectFinder)(source, releases, releaseOptions)
     .filter(({ overlay }) => typeof name !== 'string' || overlay === undefined || snapshot.nameOf(overlay) === name)
 }
 
@@ -124,7 +124,7 @@ function listObjects(targets: readonly Target[], switchedOn: SwitchedOn): Kubern
 interface TargetClusters {
   targetCluster(switchedOn: SwitchedOn): Cluster
   shared(): Cluster
-  withCharts(choice: ReleaseChoice): Task<Cluster>
+  withCharts(releaseOptions: ReleaseOptions): Task<Cluster>
 }
 
 /**
@@ -145,12 +145,12 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
     const plain = companions.filter(({ source }) => source === 'files')
     return { companions, shared: once(() => readCluster(companions)), plain: once(() => readCluster(plain)) }
   })
-  function* listWidest(target: Target, companions: readonly Target[], choice: ReleaseChoice) {
+  function* listWidest(target: Target, companions: readonly Target[], releaseOptions: ReleaseOptions) {
     // An entry point has its charts. What none reaches can still be applied to any of their clusters.
     if (entryPoints.includes(target)) return companions
     if (entryPoints.length > 0) return [...entryPoints, ...companions]
     if (isChart(target)) return [...built, target]
-    const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, choice))).flat()
+    const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, releaseOptions))).flat()
     return [...releases.map(release => release.target), ...companions]
   }
   return memoize((target: Target): TargetClusters => {
@@ -163,8 +163,8 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
     return {
       targetCluster: memoize(switchedOn => (target.source === 'files' ? plain() : readCluster([target], switchedOn))),
       shared,
-      *withCharts(choice) {
-        return readCluster(yield* listWidest(target, companions, choice), true, true)
+      *withCharts(releaseOptions) {
+        return readCluster(yield* listWidest(target, companions, releaseOptions), true, true)
       },
     }
   })
@@ -186,10 +186,16 @@ function createBuiltObjectFinder(snapshot: Snapshot) {
       target.source === 'files' ? Array.from(target.files, path => [path, target] as const) : [],
     ),
   )
-  return (source: SourceDocument, releases: readonly CheckedRelease[][], choice: ReleaseChoice): BuiltObject[] => {
+  return (
+    source: SourceDocument,
+    releases: readonly CheckedRelease[][],
+    releaseOptions: ReleaseOptions,
+  ): BuiltObject[] => {
     const { document } = source.document
     const builtBy = (target: Target) =>
-      findResources(target, document).map(resource => toBuiltObject(resource, target, findClusters(target), choice))
+      findResources(target, document).map(resource =>
+        toBuiltObject(resource, target, findClusters(target), releaseOptions),
+      )
     const rendered = releases.flatMap(ofChart =>
       keepFirstRelease(ofChart.flatMap(release => builtBy(release.target).map(build => ({ ...build, release })))),
     )
@@ -197,7 +203,7 @@ function createBuiltObjectFinder(snapshot: Snapshot) {
     if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
     const written = listDocumentObjects(source)
       .filter(object => object.outerPath.length === 0 && !hasPatchDirective(object))
-      .map(object => toBuiltObject({ object }, plain, findClusters(plain), choice))
+      .map(object => toBuiltObject({ object }, plain, findClusters(plain), releaseOptions))
     const installed =
       findApplicationObjects(plain).length > 0 ? builtBy(plain).filter(({ object }) => object.rendered) : []
     return [...written, ...installed, ...rendered]
@@ -218,7 +224,7 @@ function toBuiltObject(
   { object, optional }: Pick<Resource, 'object' | 'optional'>,
   { source, path }: Target,
   clusters: TargetClusters,
-  choice: ReleaseChoice,
+  releaseOptions: ReleaseOptions,
 ): BuiltObject {
   // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
   const switchedOn = optional !== undefined && (source !== 'entry point' || optional)
@@ -227,7 +233,7 @@ function toBuiltObject(
     overlay: source === 'files' ? undefined : path,
     targetCluster: () => clusters.targetCluster(switchedOn),
     shared: clusters.shared,
-    withCharts: () => clusters.withCharts(choice),
+    withCharts: () => clusters.withCharts(releaseOptions),
   }
 }
 

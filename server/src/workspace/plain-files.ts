@@ -1,6 +1,6 @@
 import { runSync } from '../base/task.ts'
-import { findCompatibleSets } from './choice/conflicts.ts'
 import type { Project } from './project.ts'
+import { findCompatibleSets } from './target-selection/conflicts.ts'
 
 /** The plain files of a folder are applied together, unless they repeat objects. */
 export function groupPlainFiles(folder: string, paths: readonly string[], { resourcesAt, fileAt }: Project) {

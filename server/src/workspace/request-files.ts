@@ -21,13 +21,13 @@ import type { FileNetwork, FileObject, FilePod, RequestFiles } from '../request/
 import { type FindResource, guessResourcePlural } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { findMeantUser } from './account-names.ts'
-import { admittedPolicies } from './choice/admitted.ts'
-import { openTarget, targetWithNames } from './choice/open-target.ts'
 import type { Cluster } from './cluster.ts'
 import { policyObjects } from './cluster.ts'
 import { resolveServerSettings, resolveVersionRange } from './options.ts'
 import type { Snapshot } from './snapshot.ts'
 import { findStoredCluster, type SourceFile } from './source-file.ts'
+import { admittedPolicies } from './target-selection/admitted.ts'
+import { openTarget, targetWithNames } from './target-selection/open-target.ts'
 
 /** What a request can refer to. The files are only read if it names one of them, a user, or a resource that is not built in. */
 export const getRequestFiles = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)

@@ -7,12 +7,12 @@ import { canDifferFromText } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import { hasSameContent } from '../yaml/same-content.ts'
 import { isChartFile } from './charts/find-charts.ts'
-import { serializeDefinitions } from './choice/conflicts.ts'
 import { mayHaveDeployer } from './gitops/kinds.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import { readObjectName } from './kustomize/resource.ts'
 import type { Project } from './project.ts'
 import { listDocumentObjects, type SourceFile } from './source-file.ts'
+import { serializeDefinitions } from './target-selection/conflicts.ts'
 
 export interface Revisions {
   /** The number of changes of values. Comments and formatting do not count. */

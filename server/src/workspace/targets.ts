@@ -13,8 +13,6 @@ import { inDefaultNamespace } from '../objects/applied-to.ts'
 import { createKubernetesObject } from '../objects/object.ts'
 import { findInstallableChart, type InstallableChart } from './charts/chart-target.ts'
 import { findTopCharts } from './charts/find-charts.ts'
-import { groupAllTargets, type TargetGroup } from './choice/conflicts.ts'
-import { preloadObjects } from './choice/subjects.ts'
 import { type EntrySettings, findEntryPoints } from './gitops/entry-points.ts'
 import { withApplications } from './gitops/installed-charts.ts'
 import { isInsideFolder } from './gitops/repository.ts'
@@ -26,6 +24,8 @@ import { groupPlainFiles } from './plain-files.ts'
 import { listInputPaths, type Project } from './project.ts'
 import type { Target } from './target.ts'
 import { embeddedInFiles } from './target.ts'
+import { groupAllTargets, type TargetGroup } from './target-selection/conflicts.ts'
+import { preloadObjects } from './target-selection/subjects.ts'
 
 export interface Targets {
   /** The entry points, and then the other targets that nothing includes. Without charts. */

@@ -2,7 +2,7 @@
 
 import type { PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
-import { listSubjects } from '../../workspace/choice/subjects.ts'
+import { listSubjects } from '../../workspace/target-selection/subjects.ts'
 
 /** Where a request comes from. `pasted` is one error or event, and `log` is a text with any number of them. */
 export type RequestOrigin = 'typed' | 'pasted' | 'log'

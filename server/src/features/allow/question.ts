@@ -16,11 +16,6 @@ import { prepareQuery, selectClusters } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { findSwitchedOffParts, type Switch } from '../../workspace/answers/switches.ts'
 import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
-import { type ChosenCluster, joinTargets } from '../../workspace/choice/chosen-cluster.ts'
-import { joinGroup } from '../../workspace/choice/clusters.ts'
-import { listPolicyKinds } from '../../workspace/choice/contents.ts'
-import { bindsAccount, hasSubject, mayHaveSubject } from '../../workspace/choice/query.ts'
-import { listSubjects } from '../../workspace/choice/subjects.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import { toResource } from '../../workspace/kustomize/resource.ts'
@@ -28,6 +23,11 @@ import { resolveServerSettings } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import type { Target } from '../../workspace/target.ts'
+import { type ChosenCluster, joinTargets } from '../../workspace/target-selection/chosen-cluster.ts'
+import { joinGroup } from '../../workspace/target-selection/clusters.ts'
+import { listPolicyKinds } from '../../workspace/target-selection/contents.ts'
+import { bindsAccount, hasSubject, mayHaveSubject } from '../../workspace/target-selection/query.ts'
+import { listSubjects } from '../../workspace/target-selection/subjects.ts'
 import { findAnsweringAnalyzers } from '../query/answers.ts'
 
 /** Requests about the same subjects in the same namespaces. They are asked in the same cluster. */
@@ -119,24 +119,25 @@ const askForObstacle = (
 /** Chooses the clusters of a question. `toAsked` adds what an edit needs to know about one, in its most likely namespace. */
 function* prepareQuestion(snapshot: Snapshot, question: Question, options: ExplainOptions) {
   const query = createObstacleQuery(question, options)
-  const { choice, context } = yield* prepareQuery(snapshot, query, options)
+  const { selection, context } = yield* prepareQuery(snapshot, query, options)
   const toAsked = (
     candidate: ChosenCluster,
     namespace = context.namespacesFor(candidate)[0] as string,
   ): AskedCluster => ({
     candidate,
     namespace,
-    selected: choice.selected,
-    hasAlternatives: choice.clusters.length > 1,
+    selected: selection.selected,
+    hasAlternatives: selection.clusters.length > 1,
     areAllAlternativesDenied: () =>
-      choice.clusters.length > 1 && choice.clusters.every(cluster => toAsked(cluster).findObstacle()),
+      selection.clusters.length > 1 && selection.clusters.every(cluster => toAsked(cluster).findObstacle()),
     hasPlace:
-      !choice.isEmpty && query.subjects.every(subject => subject.type !== 'account' || isAccountOf(candidate, subject)),
+      !selection.isEmpty &&
+      query.subjects.every(subject => subject.type !== 'account' || isAccountOf(candidate, subject)),
     findObstacle: () =>
       askForObstacle(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options, snapshot),
     listRejected: () => context.admittedIn(candidate).rejected,
   })
-  return { choice, context, toAsked }
+  return { selection, context, toAsked }
 }
 
 /** Every namespace has the account "default". */
@@ -150,8 +151,8 @@ export function* findAskedCluster(
   options: ExplainOptions,
 ): Task<AskedCluster> {
   const { copy } = question
-  const { choice, toAsked } = yield* prepareQuestion(snapshot, question, options)
-  const clusters = copy?.isFallback ? [...(yield* choice.fallbacks()), ...choice.clusters] : choice.clusters
+  const { selection, toAsked } = yield* prepareQuestion(snapshot, question, options)
+  const clusters = copy?.isFallback ? [...(yield* selection.fallbacks()), ...selection.clusters] : selection.clusters
   const overlap = ({ targets }: ChosenCluster) => targets.filter(({ path }) => copy?.paths.has(path)).length
   const chosen = clusters.reduce((best, next) => (overlap(next) > overlap(best) ? next : best))
   const switches = copy?.switchTitle === undefined ? [] : yield* switchesIn(chosen, question, snapshot)
@@ -172,15 +173,15 @@ function* switchesIn(cluster: ChosenCluster, question: Question, snapshot: Snaps
 
 /** The clusters that deny a question, the most likely one first. */
 export function* findDenyingCopies(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<Copy[]> {
-  const { choice, context, toAsked } = yield* prepareQuestion(snapshot, question, options)
-  const denying = yield* flatMapTask(yield* selectClusters(context, choice), cluster => {
-    const isFallback = !choice.clusters.includes(cluster)
+  const { selection, context, toAsked } = yield* prepareQuestion(snapshot, question, options)
+  const denying = yield* flatMapTask(yield* selectClusters(context, selection), cluster => {
+    const isFallback = !selection.clusters.includes(cluster)
     return toDenyingCopy(toAsked(cluster), snapshot, question).map(copy => ({ ...copy, isFallback }))
   })
   if (denying.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy') return rankCopies(denying)
 
   // Whoever asks for an edit was denied, so a policy that the files switch off is on in their cluster.
-  const switchedOn = yield* mapTask(choice.clusters, function* (chosen) {
+  const switchedOn = yield* mapTask(selection.clusters, function* (chosen) {
     const { namespace } = toAsked(chosen)
     const copies = (yield* switchesIn(chosen, question, snapshot)).flatMap(({ title, cluster }) =>
       toDenyingCopy(toAsked(cluster, namespace), snapshot, question).map(copy => ({ ...copy, switchTitle: title })),
@@ -239,13 +240,13 @@ export function* findOtherDenyingTargets(
   question: Question,
   options: ExplainOptions,
 ): Task<string[]> {
-  const { choice, toAsked } = yield* prepareQuestion(snapshot, question, options)
-  const copies = choice.clusters
+  const { selection, toAsked } = yield* prepareQuestion(snapshot, question, options)
+  const copies = selection.clusters
     .slice(0, 1)
-    .flatMap(choice.leftOut)
+    .flatMap(selection.leftOut)
     .filter(({ isCopy }) => isCopy)
-  const groups = choice.selected.length > 0 ? [] : yield* mapTask(copies, ({ group }) => group())
-  const clusters = [...choice.clusters, ...groups.map(group => joinGroup(snapshot, group))]
+  const groups = selection.selected.length > 0 ? [] : yield* mapTask(copies, ({ group }) => group())
+  const clusters = [...selection.clusters, ...groups.map(group => joinGroup(snapshot, group))]
   return yield* flatMapTask(clusters, cluster =>
     toDenyingCopy(toAsked(cluster), snapshot, question).map(({ name }) => name),
   )

@@ -42,12 +42,12 @@ import { textFindings } from './text-findings.ts'
 import { lowerInUnusedFile } from './unused-files.ts'
 
 /** Which files are checked, and which of them the user has named. */
-export interface FileChoice {
+export interface FileFilter {
   isChecked(file: SourceFile): boolean
   isNamed(file: SourceFile): boolean
 }
 
-const ALL_FILES: FileChoice = { isChecked: () => true, isNamed: () => false }
+const ALL_FILES: FileFilter = { isChecked: () => true, isNamed: () => false }
 
 /** The problems of all files of a snapshot, or of some, in their order. */
 export function checkSnapshot(

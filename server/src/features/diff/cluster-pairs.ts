@@ -6,12 +6,12 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { formatKindAndName, mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import { type InstallableChart, isChart, toReleaseChoice } from '../../workspace/charts/chart-target.ts'
-import { chooseClusters } from '../../workspace/choice/clusters.ts'
+import { type InstallableChart, isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
 import type { Target } from '../../workspace/target.ts'
 import { isSwitchedOn } from '../../workspace/target.ts'
+import { selectTargets } from '../../workspace/target-selection/clusters.ts'
 
 /** The targets of one cluster in both versions. */
 export interface ClusterPair extends Versions<readonly Target[]>, Partial<Pick<Compared, 'except'>> {
@@ -91,7 +91,7 @@ function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: Expla
   const snapshot = snapshots[version]
   const { charts, grouped } = yield* snapshot.targets()
   if (options.target !== undefined || charts.some(({ isNamed }) => isNamed)) {
-    const { clusters, selected } = yield* chooseClusters(snapshot, { subjects: [] }, options)
+    const { clusters, selected } = yield* selectTargets(snapshot, { subjects: [] }, options)
     const groups = clusters.map(({ targets }) => targets)
     if (options.target === undefined) return groups
     // A chart is a cluster of its own, as it is without a selection.
@@ -99,7 +99,7 @@ function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: Expla
   }
   const others = (yield* snapshots[otherVersion(version)].targets()).charts
   const changed = charts.filter(chart => !others.some(otherChart => hasSameFiles(chart, otherChart, snapshots)))
-  const releases = yield* mapTask(changed, chart => chart.deploy(toReleaseChoice(options)))
+  const releases = yield* mapTask(changed, chart => chart.deploy(toReleaseOptions(options)))
   return [...(yield* grouped()).groups.filter(group => group.some(isSwitchedOn)), ...releases.map(release => [release])]
 }
 

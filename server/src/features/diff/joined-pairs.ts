@@ -7,20 +7,20 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { createObjectChanges, mapVersions, otherVersion, VERSIONS, type Versions } from '../../objects/changes.ts'
-import { type ChartTarget, isChart, toReleaseChoice } from '../../workspace/charts/chart-target.ts'
+import { type ChartTarget, isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { isEntryPoint, isSwitchedOn, type Target } from '../../workspace/target.ts'
 import {
   createChangeTest,
   type DeployedObject,
   listKindsForChanges,
   serializePods,
-} from '../../workspace/choice/changes.ts'
-import { createDefinitionLister, findCompatibleSets } from '../../workspace/choice/conflicts.ts'
-import { ANYWHERE, appliedObjects, findDeployedNamespace } from '../../workspace/choice/contents.ts'
-import { isOnlyBoundIn, without } from '../../workspace/choice/rank.ts'
-import { findRelated } from '../../workspace/choice/related.ts'
-import { listDeclaredSubjects } from '../../workspace/choice/subjects.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import { isEntryPoint, isSwitchedOn, type Target } from '../../workspace/target.ts'
+} from '../../workspace/target-selection/changes.ts'
+import { createDefinitionLister, findCompatibleSets } from '../../workspace/target-selection/conflicts.ts'
+import { ANYWHERE, appliedObjects, findDeployedNamespace } from '../../workspace/target-selection/contents.ts'
+import { isOnlyBoundIn, without } from '../../workspace/target-selection/rank.ts'
+import { findRelated } from '../../workspace/target-selection/related.ts'
+import { listDeclaredSubjects } from '../../workspace/target-selection/subjects.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 
 /** The cluster of a pair again, with the other targets that are relevant to its changes. Those that conflict get a pair each. */
@@ -95,7 +95,7 @@ function* findRelatedToChanges(
     built: without(built, pair.after).filter(target => isSwitchedOn(target) && !isEntryPoint(target)),
     kinds: listKindsForChanges(changed),
     subjects: [{ type: 'pods', namespace: findWrittenNamespace(changed) }],
-    choice: toReleaseChoice(options),
+    releaseOptions: toReleaseOptions(options),
     createTest(candidates) {
       const isRead = createChangeTest(changed, [...pair.after, ...candidates])
       const isRelated = (target: Target) =>
@@ -120,7 +120,7 @@ function* findCounterparts(snapshot: Snapshot, targets: readonly Target[], optio
   const { built, charts } = yield* snapshot.targets()
   const deployLike = function* ({ path, namespace }: ChartTarget) {
     const chart = charts.find(candidate => candidate.path === path)
-    return chart ? [yield* chart.deploy({ ...toReleaseChoice(options), namespace })] : []
+    return chart ? [yield* chart.deploy({ ...toReleaseOptions(options), namespace })] : []
   }
   const counterparts = yield* mapTask(targets, function* (target): Task<Target[]> {
     return isChart(target) ? yield* deployLike(target) : built.filter(({ path }) => path === target.path)

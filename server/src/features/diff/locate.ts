@@ -8,10 +8,10 @@ import { type Cause, formatKindAndName, VERSIONS, type Versions } from '../../ob
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { findOriginObjects, findSourcePaths } from '../../workspace/answers/alternatives.ts'
-import type { ChosenCluster } from '../../workspace/choice/chosen-cluster.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { collectAssumptions } from '../../workspace/target.ts'
+import type { ChosenCluster } from '../../workspace/target-selection/chosen-cluster.ts'
 import { displayText } from '../../yaml/placeholder.ts'
 import type { DiffSettings } from './settings.ts'
 

@@ -9,8 +9,8 @@ import {
   findInstallableChart,
   type InstallableChart,
   isChart,
-  type ReleaseChoice,
-  toReleaseChoice,
+  type ReleaseOptions,
+  toReleaseOptions,
 } from '../../workspace/charts/chart-target.ts'
 import { findShareOfKeys, isValuesFileOf } from '../../workspace/charts/values-files.ts'
 import { foldersAround, isInsideFolder } from '../../workspace/gitops/repository.ts'
@@ -98,14 +98,14 @@ function* pairUse(
   { file, folder }: ValuesUse,
   snapshots: Versions<Snapshot>,
   options: ExplainOptions,
-  named: Pick<ReleaseChoice, 'release' | 'namespace'> = {},
+  named: Pick<ReleaseOptions, 'release' | 'namespace'> = {},
 ): Task<ClusterPair> {
   const deploy = function* (version: Version) {
     const project = snapshots[version].project()
     const place = (path: string) => (version === 'after' ? path : findPathInOtherVersion(path, 'after', snapshots))
     const values = [project.fileAt(place(file.path))?.uri ?? []].flat()
     const chart = findInstallableChart({ name: file.path, helm: place(folder), values }, true, project, createReuse())
-    return chart ? [yield* chart.deploy({ ...toReleaseChoice(options), ...named })] : []
+    return chart ? [yield* chart.deploy({ ...toReleaseOptions(options), ...named })] : []
   }
   return { before: yield* deploy('before'), after: yield* deploy('after') }
 }

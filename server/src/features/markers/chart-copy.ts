@@ -10,9 +10,9 @@ import { isSkippedByGo } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { failedTemplateOf } from '../../cluster/gap.ts'
-import { type ChartTarget, compareChartVersions, toReleaseChoice } from '../../workspace/charts/chart-target.ts'
-import { appliedObjects } from '../../workspace/choice/contents.ts'
+import { type ChartTarget, compareChartVersions, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { appliedObjects } from '../../workspace/target-selection/contents.ts'
 import { type GeneratedRole, listGeneratedRoles } from './generated-roles.ts'
 
 export interface ChartCopy {
@@ -45,7 +45,7 @@ function* renderChartsWithRoles(snapshot: Snapshot, options: CheckOptions): Task
     chart.files.some(file => file.path.includes('templates/') && file.text().includes('Role')),
   )
   const shipped = withRoles.filter(({ path }) => !isSkippedByGo(`${snapshot.nameOf(path)}/`))
-  return yield* mapTask(shipped, chart => chart.deploy(toReleaseChoice(options)))
+  return yield* mapTask(shipped, chart => chart.deploy(toReleaseOptions(options)))
 }
 
 /** A chart puts the name of its release into the names of objects, so names are not compared. */

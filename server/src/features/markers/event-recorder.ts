@@ -25,14 +25,14 @@ import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { failedTemplateOf } from '../../cluster/gap.ts'
 import { readPodTexts } from '../../cluster/read-containers.ts'
 import { ruleDocsPath } from '../../rules/rule-page.ts'
-import { type ChartTarget, toReleaseChoice } from '../../workspace/charts/chart-target.ts'
-import { appliedObjects } from '../../workspace/choice/contents.ts'
+import { type ChartTarget, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { getClusterPart } from '../../workspace/cluster.ts'
 import { foldersAround } from '../../workspace/gitops/repository.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import type { Target } from '../../workspace/target.ts'
+import { appliedObjects } from '../../workspace/target-selection/contents.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { writeChanges } from '../allow/changes.ts'
 import type { FileEdit } from '../allow/file-edit.ts'
@@ -94,7 +94,7 @@ function withoutGranted(requirements: readonly Requirement[], rules: readonly Gr
  */
 function* compareWithRoles(requirements: readonly Requirement[], snapshot: Snapshot, options: CheckOptions) {
   const { built, charts, includedCharts } = yield* snapshot.targets()
-  const releases = yield* mapTask([...charts, ...includedCharts], chart => chart.deploy(toReleaseChoice(options)))
+  const releases = yield* mapTask([...charts, ...includedCharts], chart => chart.deploy(toReleaseOptions(options)))
   const withOtherValues = yield* mapTask(releases.filter(mentionsEventsGroup), renderDisabledRules)
   const granted = [...built, ...releases].flatMap(listRolesOfWorkloads)
   const roles = granted.flatMap(({ role, rules }) =>

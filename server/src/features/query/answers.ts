@@ -18,7 +18,6 @@ import { isLoopbackConnection } from '../../request/connection.ts'
 import { askSnapshot, type SnapshotAnswer } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
-import { listSubjects } from '../../workspace/choice/subjects.ts'
 import { type Cluster, createCluster, policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
@@ -26,6 +25,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { preloadWritten } from '../../workspace/snapshot.ts'
 import { findStoredCluster } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import { listSubjects } from '../../workspace/target-selection/subjects.ts'
 import {
   describeAlternatives,
   readAllowedOutcome,

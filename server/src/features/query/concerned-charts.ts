@@ -2,10 +2,10 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
-import { chooseClusters } from '../../workspace/choice/clusters.ts'
-import { hasSubject } from '../../workspace/choice/query.ts'
-import { listSubjects } from '../../workspace/choice/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { selectTargets } from '../../workspace/target-selection/clusters.ts'
+import { hasSubject } from '../../workspace/target-selection/query.ts'
+import { listSubjects } from '../../workspace/target-selection/subjects.ts'
 import { findAnsweringAnalyzers } from './answers.ts'
 
 /** The folders of the charts that requests are about. If the files have only one chart, it is that one. */
@@ -18,7 +18,7 @@ export function* findConcernedCharts(
   if (requests.length === 0 || charts.length === 1) return [...new Set(charts.map(({ chart }) => chart.folder))]
   const byRequest = yield* mapTask(requests, function* (request) {
     const subjects = listSubjects(request)
-    const { clusters } = yield* chooseClusters(
+    const { clusters } = yield* selectTargets(
       snapshot,
       { analyzer: findAnsweringAnalyzers(request).at(-1), subjects, request },
       options,

@@ -14,12 +14,12 @@ import { findWrittenPlace, type KubernetesObject, type Locate } from '../../obje
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
-import { chooseClusters } from '../../workspace/choice/clusters.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForTarget } from '../../workspace/snapshot.ts'
+import { selectTargets } from '../../workspace/target-selection/clusters.ts'
 import { formatPlace } from '../../yaml/path.ts'
 import { listDependsOn } from './conditional-answers.ts'
 import { parseScope, resolveReachScope } from './reach-scope.ts'
@@ -27,7 +27,7 @@ import { parseScope, resolveReachScope } from './reach-scope.ts'
 /** The workloads of the targets that are asked, which can be the scope. */
 export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
   const snapshot = snapshotForTarget(given, options)
-  const { clusters } = runSync(chooseClusters(snapshot, { analyzer: 'network-policy', subjects: [] }, options))
+  const { clusters } = runSync(selectTargets(snapshot, { analyzer: 'network-policy', subjects: [] }, options))
   const workloads = clusters.flatMap(
     cluster => cluster.read().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads,
   )

@@ -5,7 +5,7 @@ import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { canBeDownloaded, IN_TARGET, listUnknownValues } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { toReleaseChoice } from '../../workspace/charts/chart-target.ts'
+import { toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { listInputsOfUnknownChanges } from '../../workspace/kustomize/build.ts'
 import { formatFolderTitle } from '../../workspace/kustomize/kustomization.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
@@ -18,7 +18,7 @@ export function* loadAllTargets(snapshot: Snapshot, options: ExplainOptions): Ta
   const { built, charts } = yield* snapshot.targets()
   const { target: name } = options
   const wanted = charts.filter(({ path }) => typeof name !== 'string' || snapshot.nameOf(path) === name)
-  const rendered = yield* mapTask(wanted, chart => chart.deploy(toReleaseChoice(options)))
+  const rendered = yield* mapTask(wanted, chart => chart.deploy(toReleaseOptions(options)))
   return [...built, ...rendered]
 }
 

@@ -144,7 +144,7 @@ export function createFileContext(
   options: CheckOptions,
 ): FileContext {
   const { snapshot: workspaceSnapshot, isRead } = workspace.current(uri)
-  const snapshot = snapshotWithTarget(selections.selectionFor(uri)?.choice, workspaceSnapshot, uri)
+  const snapshot = snapshotWithTarget(selections.selectionFor(uri)?.selection, workspaceSnapshot, uri)
   const { grouped } = runSync(snapshot.targets())
   const { layout } = runSync(grouped())
   return {

@@ -10,7 +10,7 @@ import {
   summarizeRenderedPolicy,
 } from '../../features/editor/code-lens.ts'
 import { findPolicyAt } from '../../features/editor/object-at.ts'
-import type { OpenTarget } from '../../workspace/choice/open-target.ts'
+import type { OpenTarget } from '../../workspace/target-selection/open-target.ts'
 import { documentAt } from '../../yaml/position.ts'
 import type { Converter } from '../convert.ts'
 import { moveRange } from '../diagnostics/to-diagnostic.ts'

@@ -67,11 +67,11 @@ export async function diffOfFileGroup(session: Session, group: string): Promise<
   const { workspace, baselines, selections, scopes, converter } = session
   const { options } = await scopes.settingsFor(group)
   const after = await workspace.whenRead(group)
-  const { choice } = selections.selectionFor(group) ?? {}
-  return session.memo(createDiffCache).reuse(group, [after, baselines.contents(), options, choice], () =>
+  const { selection } = selections.selectionFor(group) ?? {}
+  return session.memo(createDiffCache).reuse(group, [after, baselines.contents(), options, selection], () =>
     onceTask(function* () {
       const snapshots = { before: getBaselineSnapshot(session, group, after), after }
-      const target = targetOptionForFiles(choice, after)
+      const target = targetOptionForFiles(selection, after)
       const locate = mapVersions<Locate>(version => object => relocateObject(object, snapshots[version], converter))
       const diff = yield* diffSnapshots(snapshots, { ...options, target, locate })
       return target === undefined ? diff : { ...diff, notes: [ONLY_SELECTED, ...diff.notes] }

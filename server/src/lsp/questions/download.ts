@@ -82,8 +82,8 @@ async function findMissingInGroup(
 ): Promise<RemoteSource[]> {
   const { options } = await scopes.settingsFor(group)
   const current = await workspace.whenRead(group)
-  const { choice } = selections.selectionFor(group) ?? {}
-  const target = targetOptionForFiles(choice, current)
+  const { selection } = selections.selectionFor(group) ?? {}
+  const target = targetOptionForFiles(selection, current)
   const snapshot = current.withDownloads(findDownload)
   const missing: RemoteSource[] = []
   for (const variant of new Set([snapshot, snapshotForTarget(snapshot, { target })])) {

@@ -1,7 +1,7 @@
 import type { Task } from '../../base/task.ts'
 import { type Questions, questionsAt } from '../../features/editor/questions/at-position.ts'
 import { completeRequest } from '../../features/editor/questions/complete-request.ts'
-import { openTarget, targetWithNames } from '../../workspace/choice/open-target.ts'
+import { openTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { readOptionalTextParam, readPositionParam, readTextParam } from '../params.ts'
 import { awaitQueryContext, currentQueryContext, type QueryContext } from '../query-context.ts'
 import type { OpenText } from '../session.ts'

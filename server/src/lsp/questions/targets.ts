@@ -6,10 +6,10 @@ import { addTargetToConfig } from '../../config/add-target.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
 import { relativePath } from '../../workspace/charts/find-charts.ts'
 import { isValuesFileOf } from '../../workspace/charts/values-files.ts'
-import { openTarget } from '../../workspace/choice/open-target.ts'
 import { folderPath, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Target } from '../../workspace/target.ts'
+import { openTarget } from '../../workspace/target-selection/open-target.ts'
 import { mapTargetPaths, readTargetDefinitions } from '../files/file-groups.ts'
 import { isObject, readObjectParam, readOptionalTextParam, readTextParam, readUriParam } from '../params.ts'
 import {
@@ -17,9 +17,9 @@ import {
   CurrentTargetRequest,
   RenderedTextRequest,
   SaveTargetRequest,
+  type SelectedTarget,
   type SelectResult,
   SelectTargetRequest,
-  type TargetChoice,
   type TargetOffer,
   TargetsRequest,
   ValuesFilesRequest,
@@ -52,7 +52,7 @@ export function registerTargetRequests(
   answer(RenderedTextRequest, params => ({ text: selections.selectionFor(readUriParam(params))?.cluster?.text ?? '' }))
   answer(SaveTargetRequest, params => {
     const folder = resolvePath(workspace.groupNameOf(readUriParam(params)), '..')
-    const { name, ...target } = mapTargetPaths(readChoiceParam(params), uri => relativePath(folder, folderPath(uri)))
+    const { name, ...target } = mapTargetPaths(readSelectionParam(params), uri => relativePath(folder, folderPath(uri)))
     const text = addTargetToConfig(readTextParam(params, 'text'), name ?? '', target)
     return text === undefined ? null : { text }
   })
@@ -65,16 +65,16 @@ export function registerTargetRequests(
  */
 function createSelectHandler({ selections }: Session, onSelected: () => void) {
   let latestSelection: AbortController | undefined
-  return async (params: { choice: unknown }, token: CancellationToken): Promise<SelectResult> => {
+  return async (params: { selection: unknown }, token: CancellationToken): Promise<SelectResult> => {
     const uri = readUriParam(params)
-    const choice = params.choice ? readChoiceParam(params) : undefined
+    const selectedTarget = params.selection ? readSelectionParam(params) : undefined
     // The last choice counts, even if an earlier one takes longer.
     latestSelection?.abort()
     const selection = new AbortController()
     latestSelection = selection
     token.onCancellationRequested(() => selection.abort())
     try {
-      await selections.select(uri, choice, selection.signal)
+      await selections.select(uri, selectedTarget, selection.signal)
     } catch (error) {
       if (selection.signal.aborted) return null
       return { problem: error instanceof Error ? error.message : String(error) }
@@ -88,11 +88,11 @@ function createSelectHandler({ selections }: Session, onSelected: () => void) {
  * Reads `params.choice`. The keys are always in the same order, so that equal choices are recognized and share their
  * build.
  */
-function readChoiceParam(params: unknown): TargetChoice {
-  const choice = readObjectParam(readObjectParam(params, 'params').choice, 'choice')
-  const text = (key: string) => readOptionalTextParam(choice, key)
+function readSelectionParam(params: unknown): SelectedTarget {
+  const selection = readObjectParam(readObjectParam(params, 'params').selection, 'choice')
+  const text = (key: string) => readOptionalTextParam(selection, key)
   const list = (key: string) => {
-    const texts = [choice[key]].flat().filter(value => typeof value === 'string')
+    const texts = [selection[key]].flat().filter(value => typeof value === 'string')
     return texts.length > 0 ? texts : undefined
   }
   return {
@@ -112,12 +112,12 @@ function readChoiceParam(params: unknown): TargetChoice {
  * targets. Plain files are not listed as a target.
  */
 function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options }: QueryContext): Task<CurrentTarget> {
-  const { choice, cluster } = session.selections.selectionFor(uri) ?? {}
-  const common = { configuration: session.workspace.groupNameOf(uri), isSelected: choice !== undefined }
+  const { selection, cluster } = session.selections.selectionFor(uri) ?? {}
+  const common = { configuration: session.workspace.groupNameOf(uri), isSelected: selection !== undefined }
   if (cluster) {
-    const names = [choice?.name ?? `cluster ${choice?.context}`]
+    const names = [selection?.name ?? `cluster ${selection?.context}`]
     const gaps = [...cluster.unread, ...(cluster.cluster?.gaps ?? []).map(({ reason }) => reason)]
-    return { ...common, names, choice, assumptions: [], gaps, objectsUri: cluster.uri }
+    return { ...common, names, selection, assumptions: [], gaps, objectsUri: cluster.uri }
   }
   const chosen = (yield* openTarget(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
   // A choice only counts as selected while the files still have its target.
@@ -129,13 +129,13 @@ function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options 
     ...common,
     isSelected,
     names: chosen.map(({ path }) => formatTitle(path, snapshot)),
-    choice: configured ?? (isSelected ? choice : detected),
+    selection: configured ?? (isSelected ? selection : detected),
     assumptions: [...new Set(chosen.flatMap(({ assumptions }) => assumptions))],
     gaps: [...new Set(chosen.flatMap(({ gaps }) => gaps.map(({ reason }) => reason)))],
   }
 }
 
-const toChoice = (target: Target): TargetChoice =>
+const toChoice = (target: Target): SelectedTarget =>
   isChart(target) ? { helm: target.path } : { kustomize: target.path }
 
 /**
@@ -150,7 +150,7 @@ function formatTitle(path: string, snapshot: Snapshot): string {
 /** Lists what the user can select. `contexts` is absent unless the client has asked for live clusters. */
 function* listOffers(text: OpenText, snapshot: Snapshot, contexts?: string[]): Task<TargetOffer[]> {
   const clusters = (contexts ?? []).map(
-    (context): TargetOffer => ({ source: 'cluster', title: context, choice: { context } }),
+    (context): TargetOffer => ({ source: 'cluster', title: context, selection: { context } }),
   )
   const detected = yield* listDetectedOffers(snapshot)
   return [...listConfiguredOffers(text, snapshot, contexts !== undefined), ...detected, ...clusters]
@@ -161,15 +161,15 @@ function* listOffers(text: OpenText, snapshot: Snapshot, contexts?: string[]): T
  * `withClusters` is true.
  */
 function listConfiguredOffers({ session, uri }: OpenText, snapshot: Snapshot, withClusters: boolean): TargetOffer[] {
-  const describeSources = ({ kustomize, helm, values = [] }: TargetChoice) =>
+  const describeSources = ({ kustomize, helm, values = [] }: SelectedTarget) =>
     [kustomize ?? helm ?? '', ...values].map(source => formatTitle(folderPath(source), snapshot)).join(' + ')
   return readTargetDefinitions(session.workspace.configurationFor(uri))
     .filter(definition => withClusters || definition.context === undefined)
-    .map(choice => ({
+    .map(selection => ({
       source: 'configuration',
-      title: choice.name ?? '',
-      description: choice.context ?? describeSources(choice),
-      choice,
+      title: selection.name ?? '',
+      description: selection.context ?? describeSources(selection),
+      selection,
     }))
 }
 
@@ -184,10 +184,10 @@ function* listDetectedOffers(snapshot: Snapshot): Task<TargetOffer[]> {
     if (source === 'files' || source === 'output') return []
     // A kustomize Component cannot be deployed on its own.
     if (unconfigured.project().kustomizationAt(path)?.isComponent) return []
-    return [{ source, title: formatTitle(path, snapshot), choice: { kustomize: path } }]
+    return [{ source, title: formatTitle(path, snapshot), selection: { kustomize: path } }]
   })
   const chartOffers = charts.map(
-    ({ path }): TargetOffer => ({ source: 'chart', title: formatTitle(path, snapshot), choice: { helm: path } }),
+    ({ path }): TargetOffer => ({ source: 'chart', title: formatTitle(path, snapshot), selection: { helm: path } }),
   )
   return [...builtOffers, ...chartOffers]
 }

@@ -6,7 +6,7 @@ import {
   formatWorkloadAddress,
 } from '../../features/editor/workload-at-position.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
-import { type OpenTarget, targetWithNames } from '../../workspace/choice/open-target.ts'
+import { type OpenTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { documentAt } from '../../yaml/position.ts'
 import { isObject, readPositionParam } from '../params.ts'

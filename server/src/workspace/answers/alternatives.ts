@@ -7,11 +7,11 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import { isChart } from '../charts/chart-target.ts'
-import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import { targetsContaining } from '../choice/subjects.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Target } from '../target.ts'
+import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import { targetsContaining } from '../target-selection/subjects.ts'
 import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
 
 const objectsByDocument = memoizeByObject(({ sources }: ChosenCluster) => groupBy(sources.keys(), ({ outer }) => outer))

@@ -12,13 +12,13 @@ import type { Task } from '../../base/task.ts'
 import { capitalize } from '../../base/wording.ts'
 import { canBeDownloaded, canScopeHold, type Gap } from '../../cluster/gap.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
-import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import { type ClusterChoice, chooseClusters } from '../choice/clusters.ts'
-import { listPolicyKinds } from '../choice/contents.ts'
-import { findPartsWithSubject } from '../choice/missing-account.ts'
-import { createBindingTest } from '../choice/relevance.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { type Snapshot, snapshotForTarget } from '../snapshot.ts'
+import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import { selectTargets, type TargetSelection } from '../target-selection/clusters.ts'
+import { listPolicyKinds } from '../target-selection/contents.ts'
+import { findPartsWithSubject } from '../target-selection/missing-account.ts'
+import { createBindingTest } from '../target-selection/relevance.ts'
 import { groupValuesByTarget, type NamedValue } from './alternatives.ts'
 import { describeAuditMode } from './audit-mode.ts'
 import type { ComparedAnswer, Condition } from './compare.ts'
@@ -59,10 +59,10 @@ export function* askSnapshot<T>(
   options: ExplainOptions,
 ): Task<SnapshotAnswer<T>> {
   const snapshot = snapshotForTarget(given, options)
-  const { choice, context } = yield* prepareQuery(snapshot, query, options)
-  const asked = yield* selectClusters(context, choice)
+  const { selection, context } = yield* prepareQuery(snapshot, query, options)
+  const asked = yield* selectClusters(context, selection)
   const answer = yield* context.ask(asked)
-  const gapsByCluster = findGapConditions({ ...choice, clusters: asked }, answer, query)
+  const gapsByCluster = findGapConditions({ ...selection, clusters: asked }, answer, query)
   const answersWithGaps = answer.byCluster.map((ofCluster, i) => ({
     ...ofCluster,
     conditions: [...ofCluster.conditions, ...(gapsByCluster[i] ?? [])],
@@ -72,15 +72,15 @@ export function* askSnapshot<T>(
   const namedGaps = [gapsByCluster[answer.shownIndex] ?? [], ...gapsByCluster].flat().slice(0, 1)
   const ofTemplates = yield* findTemplateConditions(context, asked, answer)
   const allGaps = asked.flatMap(({ targets }) => targets.flatMap(target => target.gaps))
-  const hasNoVerdict = choice.isEmpty && !query.isFinal?.(answer.value)
+  const hasNoVerdict = selection.isEmpty && !query.isFinal?.(answer.value)
   const shown = asked[answer.shownIndex] as ChosenCluster
-  const outcome = { choice, asked, shown, answer, gapsByCluster, namedGaps, byName }
+  const outcome = { selection, asked, shown, answer, gapsByCluster, namedGaps, byName }
   return {
     ...answer,
     conditions: [...answer.conditions, ...ofTemplates, ...namedGaps],
     shownConditions: [...(answersWithGaps[answer.shownIndex]?.conditions ?? []), ...ofTemplates],
     rejected: yield* findRejected(context, asked, answer),
-    hasNoTarget: choice.isEmpty,
+    hasNoTarget: selection.isEmpty,
     gaps: allGaps.filter(({ scope }) => canScopeHold(scope, { kinds: listPolicyKinds(query.analyzer.id) })),
     byName,
     *provenance() {
@@ -94,8 +94,8 @@ export function* askSnapshot<T>(
 
 /** Chooses the clusters that a query is about, and binds it to a function that asks them. */
 export function* prepareQuery<T>(snapshot: Snapshot, query: SnapshotQuery<T>, options: ExplainOptions) {
-  const choice = yield* chooseClusters(snapshot, { ...query, analyzer: query.analyzer.id }, options)
-  return { choice, context: createQueryContext(snapshot, query, options) }
+  const selection = yield* selectTargets(snapshot, { ...query, analyzer: query.analyzer.id }, options)
+  return { selection, context: createQueryContext(snapshot, query, options) }
 }
 
 /**
@@ -104,18 +104,18 @@ export function* prepareQuery<T>(snapshot: Snapshot, query: SnapshotQuery<T>, op
  */
 export function* selectClusters<T>(
   { query, ask }: QueryContext<T>,
-  choice: ClusterChoice,
+  selection: TargetSelection,
 ): Task<readonly ChosenCluster[]> {
   const { isObserved, wordFor } = query
-  if (!isObserved) return choice.clusters
+  if (!isObserved) return selection.clusters
   const keepAgreeing = function* (clusters: readonly ChosenCluster[], agrees: (value: T) => boolean) {
     const answers = clusters.length > 0 ? (yield* ask(clusters)).byCluster : []
     return clusters.filter((_, i) => answers[i]?.values.some(agrees))
   }
-  const agreeing = yield* keepAgreeing(choice.clusters, isObserved)
+  const agreeing = yield* keepAgreeing(selection.clusters, isObserved)
   if (agreeing.length > 0) return agreeing
-  const fallbacks = yield* keepAgreeing(yield* choice.fallbacks(), value => wordFor?.(value) === 'denied')
-  return fallbacks.length > 0 ? fallbacks : choice.clusters
+  const fallbacks = yield* keepAgreeing(yield* selection.fallbacks(), value => wordFor?.(value) === 'denied')
+  return fallbacks.length > 0 ? fallbacks : selection.clusters
 }
 
 /** No target is about the question. An answer to a request names the unread files in its reason, and a list in its notes. */

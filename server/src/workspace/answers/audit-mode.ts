@@ -3,11 +3,11 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import { createRepetitionTest } from '../choice/conflicts.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { SourceFile } from '../source-file.ts'
 import { isEntryPoint } from '../target.ts'
+import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import { createRepetitionTest } from '../target-selection/conflicts.ts'
 
 /** The value of Cilium's chart, or the key of the ConfigMap cilium-config, outside of a comment. */
 const AUDIT_MODE = /^[^#\n]{0,200}?\b(?:policyAuditMode|policy-audit-mode)["']?: *["']?true\b/m

@@ -9,11 +9,11 @@ import type { Gap } from '../../cluster/gap.ts'
 import { canBeDownloaded, destinationOf, listUnknownValues } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import type { ClusterChoice } from '../choice/clusters.ts'
-import { listPolicyKinds, READS } from '../choice/contents.ts'
 import { formatFolderTitle } from '../kustomize/kustomization.ts'
 import { readObjectName } from '../kustomize/resource.ts'
+import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import type { TargetSelection } from '../target-selection/clusters.ts'
+import { listPolicyKinds, READS } from '../target-selection/contents.ts'
 import { describeUnlisted, listUnlistedKinds } from '../unlisted.ts'
 import { findOriginObjects } from './alternatives.ts'
 import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
@@ -61,7 +61,7 @@ interface GapQuery<T>
 
 /** For each cluster, what is unknown and can change its answer. */
 export function findGapConditions<T>(
-  { clusters, isComplete }: Pick<ClusterChoice, 'clusters' | 'isComplete'>,
+  { clusters, isComplete }: Pick<TargetSelection, 'clusters' | 'isComplete'>,
   answer: ComparedAnswer<T>,
   { analyzer, subjects, request, isFinal, connectionOf, decidingObjects }: GapQuery<T>,
 ): Condition[][] {

@@ -7,10 +7,10 @@ import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { canScopeHold, type Gap, IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { READS } from '../choice/contents.ts'
-import { findMatches, listDeclaredSubjects, targetsContaining } from '../choice/subjects.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { Target } from '../target.ts'
+import { READS } from '../target-selection/contents.ts'
+import { findMatches, listDeclaredSubjects, targetsContaining } from '../target-selection/subjects.ts'
 
 export interface QueryWithOutcome {
   analyzer: AnalyzerId

@@ -10,16 +10,16 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
-import { toReleaseChoice } from '../charts/chart-target.ts'
+import { toReleaseOptions } from '../charts/chart-target.ts'
 import { formatCutSearch } from '../charts/policy-templates.ts'
-import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import { type ClusterChoice, joinGroup } from '../choice/clusters.ts'
-import { ANYWHERE, listPolicyKinds } from '../choice/contents.ts'
-import type { LeftOut } from '../choice/left-out.ts'
-import { hasSubject, mayHaveSubject } from '../choice/query.ts'
-import { listChartsWithCutSearch } from '../choice/releases.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
+import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import { joinGroup, type TargetSelection } from '../target-selection/clusters.ts'
+import { ANYWHERE, listPolicyKinds } from '../target-selection/contents.ts'
+import type { LeftOut } from '../target-selection/left-out.ts'
+import { hasSubject, mayHaveSubject } from '../target-selection/query.ts'
+import { listChartsWithCutSearch } from '../target-selection/releases.ts'
 import type { ComparedAnswer } from './compare.ts'
 import type { QueryContext } from './context.ts'
 import { findGapConditions } from './gaps.ts'
@@ -27,7 +27,7 @@ import { findDisabledRules, findSwitchedOffParts, type Switch } from './switches
 
 /** An answer, and where it comes from. */
 export interface Outcome<T> {
-  choice: ClusterChoice
+  selection: TargetSelection
   asked: readonly ChosenCluster[]
   shown: ChosenCluster
   answer: ComparedAnswer<T>
@@ -88,7 +88,7 @@ export function* describeCutSearches<T>(
     subject => !targets.some(target => hasSubject(target, subject) || mayHaveSubject(target, subject)),
   )
   const { charts } = yield* snapshot.targets()
-  const cut = yield* listChartsWithCutSearch(charts, missing, subjects, toReleaseChoice(options))
+  const cut = yield* listChartsWithCutSearch(charts, missing, subjects, toReleaseOptions(options))
   return cut.map(({ chart }) => formatCutSearch(chart))
 }
 
@@ -97,13 +97,13 @@ export function* describeLeftOut<T>(
   context: QueryContext<T>,
   outcome: Outcome<T>,
 ): Task<{ notes: string[]; notShown: string[] }> {
-  const { choice, shown } = outcome
+  const { selection, shown } = outcome
   const { query, snapshot } = context
   const unreached = describeUnreached(context, outcome)
-  if (choice.isEmpty || (query.request && !query.wordFor)) return { notes: unreached, notShown: [] }
-  const isSelection = choice.selected.length > 0
+  if (selection.isEmpty || (query.request && !query.wordFor)) return { notes: unreached, notShown: [] }
+  const isSelection = selection.selected.length > 0
   // Whoever selects a target knows that it has alternatives.
-  const leftOut = choice.leftOut(shown).filter(({ isCopy }) => !(isSelection && isCopy))
+  const leftOut = selection.leftOut(shown).filter(({ isCopy }) => !(isSelection && isCopy))
   if (query.request)
     return { notes: [...(yield* describeOtherVerdicts(context, outcome, leftOut)), ...unreached], notShown: [] }
   const { listed, notShown } = splitByShown(context, outcome, isSelection ? [] : leftOut)
@@ -119,13 +119,13 @@ function* describeOtherVerdicts<T>(
   leftOut: readonly LeftOut[],
 ): Task<string[]> {
   const { snapshot } = context
-  const { choice, shown } = outcome
+  const { selection, shown } = outcome
   const tried = leftOut.slice(0, INPUT_LIMITS.alternatives)
   const trials = yield* mapTask(tried, function* ({ target, isCopy, group }) {
     return { targets: [target], isCopy, cluster: joinGroup(snapshot, yield* group()) }
   })
   // After a denial, another cluster can have taken the place of the chosen ones.
-  const replaced = choice.clusters.includes(shown) ? [] : choice.clusters
+  const replaced = selection.clusters.includes(shown) ? [] : selection.clusters
   const replacedTrials = replaced.flatMap(cluster => {
     const targets = cluster.targets.filter(target => !shown.targets.includes(target))
     return targets.length > 0 ? { targets, isCopy: true, cluster } : []
@@ -190,9 +190,9 @@ function splitByShown<T>(
 }
 
 /** Says which of the evaluated targets Flux or Argo CD does not deploy, in a repository that uses one of them. */
-function describeUnreached<T>({ snapshot }: QueryContext<T>, { choice, asked }: Outcome<T>): string[] {
-  const tools = [...new Set(choice.entryPoints.flatMap(entryPoint => entryPoint.tools ?? []))].sort()
-  if (choice.isEmpty || tools.length === 0) return []
+function describeUnreached<T>({ snapshot }: QueryContext<T>, { selection, asked }: Outcome<T>): string[] {
+  const tools = [...new Set(selection.entryPoints.flatMap(entryPoint => entryPoint.tools ?? []))].sort()
+  if (selection.isEmpty || tools.length === 0) return []
   const doesNotDeploy = `${listAnd(tools)} ${tools.length > 1 ? 'do' : 'does'} not deploy`
   const isActiveEntryPoint = (target: Target) => isEntryPoint(target) && isSwitchedOn(target)
   const withEntryPoint = asked.filter(({ targets }) => targets.some(isActiveEntryPoint))

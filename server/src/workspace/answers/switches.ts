@@ -7,10 +7,10 @@ import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isChart } from '../charts/chart-target.ts'
 import { canPrintKind } from '../charts/template-kinds.ts'
-import { type ChosenCluster, joinTargets } from '../choice/chosen-cluster.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { isEntryPoint, isSwitchedOn } from '../target.ts'
+import { type ChosenCluster, joinTargets } from '../target-selection/chosen-cluster.ts'
 
 /** A cluster with one more thing switched on. */
 export interface Switch {

@@ -4,10 +4,10 @@ import type { Subject } from '../../analyzers/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { isChart } from '../charts/chart-target.ts'
-import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import { findMatches, listSubjects } from '../choice/subjects.ts'
 import type { Cluster } from '../cluster.ts'
 import { readObjectName } from '../kustomize/resource.ts'
+import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import { findMatches, listSubjects } from '../target-selection/subjects.ts'
 
 /**
  * The namespaces that the files can be applied to, the most likely first. If the question tells one, it is the only one.

@@ -35,7 +35,7 @@ export { PLACEHOLDER_VALUE } from '../../helm/trace-branches.ts'
 export { splitSetPath } from '../../helm/value-paths.ts'
 
 /** What a question can tell about a release. The definition of the target wins over it. */
-export interface ReleaseChoice {
+export interface ReleaseOptions {
   kubernetesVersion: string
   /** Default: the name of the chart. */
   release?: string | undefined
@@ -48,10 +48,10 @@ export interface ReleaseChoice {
   onlyKinds?: readonly string[] | undefined
 }
 
-export const toReleaseChoice = ({
+export const toReleaseOptions = ({
   kubernetesVersion,
   namespace,
-}: Pick<ExplainOptions, 'kubernetesVersion' | 'namespace'>): ReleaseChoice => ({
+}: Pick<ExplainOptions, 'kubernetesVersion' | 'namespace'>): ReleaseOptions => ({
   kubernetesVersion: formatMinor(resolveVersionRange(kubernetesVersion).to),
   namespace,
 })
@@ -87,7 +87,7 @@ export const isChart = (target: Target): target is ChartTarget => target.source 
 
 export interface InstallableChart {
   /** For each object of these kinds that the values switch off in a release, the arguments of --set that switch it on. */
-  findSwitches(choice: ReleaseChoice, kinds: readonly string[]): Task<Switches<string>>
+  findSwitches(releaseOptions: ReleaseOptions, kinds: readonly string[]): Task<Switches<string>>
   chart: Chart
   definition: TargetDefinition
   /** An option or .whichrule.yaml defines it. */
@@ -96,7 +96,7 @@ export interface InstallableChart {
   path: string
   /** The paths of its own files, of those of its dependencies, and of its values. */
   files: ReadonlySet<string>
-  deploy(choice: ReleaseChoice): Task<ChartTarget>
+  deploy(releaseOptions: ReleaseOptions): Task<ChartTarget>
 }
 
 /** A question needs the default release and a few that it may tell. Each keeps those with values switched on. */
@@ -137,7 +137,7 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
     choiceAsJson => onceTask(() => deployRelease(inputs, JSON.parse(choiceAsJson))),
     RELEASES_KEPT,
   )
-  function serializeChoice({ kubernetesVersion, set = [], onlyKinds, ...choice }: ReleaseChoice): string {
+  function serializeChoice({ kubernetesVersion, set = [], onlyKinds, ...choice }: ReleaseOptions): string {
     // Helm accepts capitals in the name of a chart, but not in that of a release.
     const release = definition.release ?? choice.release ?? chart.name.toLowerCase()
     const namespace = definition.namespace ?? choice.namespace ?? 'default'
@@ -154,19 +154,19 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
     isNamed,
     path,
     files: new Set(files.keys()),
-    deploy: choice => releases(serializeChoice(choice))(),
-    findSwitches: (choice, onlyKinds) => switches(serializeChoice({ ...choice, onlyKinds }))(),
+    deploy: releaseOptions => releases(serializeChoice(releaseOptions))(),
+    findSwitches: (releaseOptions, onlyKinds) => switches(serializeChoice({ ...releaseOptions, onlyKinds }))(),
   }
 }
 
-function findSwitchesOfKinds(inputs: ChartInputs, choice: ReleaseChoice): Task<Switches<string>> {
-  const { onlyKinds: kinds = [] } = choice
-  const search = searchInTemplates({ chart: inputs.chart, release: toRelease(inputs, choice) }, kinds)
+function findSwitchesOfKinds(inputs: ChartInputs, releaseOptions: ReleaseOptions): Task<Switches<string>> {
+  const { onlyKinds: kinds = [] } = releaseOptions
+  const search = searchInTemplates({ chart: inputs.chart, release: toRelease(inputs, releaseOptions) }, kinds)
   return findSwitchArguments(search, text => listWrittenKinds(text).some(kind => kinds.includes(kind)))
 }
 
-function toRelease({ chart, definition, valuesFiles }: ChartInputs, choice: ReleaseChoice): Release {
-  const { kubernetesVersion, release: name = chart.name, namespace = 'default', set = [], isUpgrade } = choice
+function toRelease({ chart, definition, valuesFiles }: ChartInputs, releaseOptions: ReleaseOptions): Release {
+  const { kubernetesVersion, release: name = chart.name, namespace = 'default', set = [], isUpgrade } = releaseOptions
   const values = [
     ...valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file })),
     ...[...(definition.set ?? []), ...set].map(argument => ({ set: argument })),
@@ -178,25 +178,25 @@ function toRelease({ chart, definition, valuesFiles }: ChartInputs, choice: Rele
  * Renders one release of a chart as a target. `base` is the same release before further values were set. Its CRDs
  * and dashboards are not rendered again.
  */
-function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Installation): Task<ChartTarget> {
+function* deployRelease(inputs: ChartInputs, releaseOptions: ReleaseOptions, base?: Installation): Task<ChartTarget> {
   const { chart, definition, path, valuesFiles, files } = inputs
-  const { set: added = [] } = choice
+  const { set: added = [] } = releaseOptions
   const set = [...(definition.set ?? []), ...added]
   const knownFiles = valuesFiles.filter(file => typeof file !== 'string')
-  const release = toRelease(inputs, choice)
+  const release = toRelease(inputs, releaseOptions)
   const { name, namespace } = release
   const built = yield* installRelease(chart, release, filePath => files.get(filePath), {
     base,
-    onlyKinds: choice.onlyKinds,
+    onlyKinds: releaseOptions.onlyKinds,
   })
   const variants = memoize((setAsJson: string) =>
-    onceTask(() => deployRelease(inputs, { ...choice, set: [...added, ...JSON.parse(setAsJson)] }, built)),
+    onceTask(() => deployRelease(inputs, { ...releaseOptions, set: [...added, ...JSON.parse(setAsJson)] }, built)),
   )
   return {
     ...built,
     ...createValueSearches(chart, release, further => variants(JSON.stringify(further))()),
-    inNamespace: otherNamespace => deployRelease(inputs, { ...choice, namespace: otherNamespace }),
-    asUpgrade: onceTask(() => deployRelease(inputs, { ...choice, isUpgrade: true }, built)),
+    inNamespace: otherNamespace => deployRelease(inputs, { ...releaseOptions, namespace: otherNamespace }),
+    asUpgrade: onceTask(() => deployRelease(inputs, { ...releaseOptions, isUpgrade: true }, built)),
     coverChanges: counterpartOf => coverChanges({ chart, release, gaps: built.gaps }, counterpartOf),
     source: 'chart',
     path,

@@ -10,7 +10,7 @@ import { createKubernetesObject } from '../../objects/object.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import type { Target } from '../target.ts'
-import type { ChartTarget, InstallableChart, ReleaseChoice } from './chart-target.ts'
+import type { ChartTarget, InstallableChart, ReleaseOptions } from './chart-target.ts'
 
 export interface CheckedRelease {
   target: Target
@@ -27,11 +27,11 @@ export interface CheckedRelease {
  */
 export function* listCheckedReleases(
   chart: InstallableChart,
-  choice: ReleaseChoice,
+  releaseOptions: ReleaseOptions,
   path = '',
 ): Task<CheckedRelease[]> {
-  const release = yield* chart.deploy(choice)
-  const { namespace = choice.namespace, values = [], set = [] } = chart.definition
+  const release = yield* chart.deploy(releaseOptions)
+  const { namespace = releaseOptions.namespace, values = [], set = [] } = chart.definition
   const affectsAllTemplates =
     /(?:^|\/)(?:values\.yaml|_[^/]*)$/.test(path) || values.some(valuesFile => resolvePath(valuesFile) === path)
   const switchedOffTemplates = release.silent.filter(

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { findCompatibleSets } from '../choice/conflicts.ts'
+import { findCompatibleSets } from '../target-selection/conflicts.ts'
 import { listPartResources, type Part } from './follow.ts'
 import { foldersAround, isInsideFolder } from './repository.ts'
 import type { Start } from './starts.ts'

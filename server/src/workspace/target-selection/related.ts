@@ -2,7 +2,7 @@
 
 import type { Subject } from '../../analyzers/reads.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import type { ChartTarget, InstallableChart, ReleaseChoice } from '../charts/chart-target.ts'
+import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import type { Target } from '../target.ts'
 import { deployForSubjects, inOtherNamespace } from './releases.ts'
 
@@ -14,7 +14,7 @@ export interface RelatedSearch<Test> {
   kinds: readonly string[]
   /** They tell the namespace of a release. */
   subjects: readonly Subject[]
-  choice: ReleaseChoice
+  releaseOptions: ReleaseOptions
   /** Creates the test for a candidate. It gets all candidates, because a role in one can aggregate a role in another. */
   createTest(candidates: readonly Target[]): Test
 }
@@ -30,20 +30,20 @@ interface Related<Test> {
 export function* findRelated<Test extends { isRelated(candidate: Target): boolean }>(
   search: RelatedSearch<Test>,
 ): Task<Related<Test>> {
-  const { built, subjects, choice } = search
+  const { built, subjects, releaseOptions } = search
   const partialReleases = yield* renderKinds(search)
   if (partialReleases.size + built.length === 0) return { built: [], releases: [], test: undefined }
   const test = search.createTest([...built, ...partialReleases.values()])
   const charts = [...partialReleases].flatMap(([chart, release]) => (test.isRelated(release) ? chart : []))
-  const releases = yield* mapTask(charts, chart => deployForSubjects(chart, subjects, choice))
+  const releases = yield* mapTask(charts, chart => deployForSubjects(chart, subjects, releaseOptions))
   return { built: built.filter(test.isRelated), releases, test }
 }
 
 /** For each chart, a default release with only the objects of those kinds. */
-function* renderKinds({ charts, kinds, subjects, choice }: RelatedSearch<unknown>) {
+function* renderKinds({ charts, kinds, subjects, releaseOptions }: RelatedSearch<unknown>) {
   const releases = new Map<InstallableChart, ChartTarget>()
   for (const chart of kinds.length > 0 ? charts : []) {
-    releases.set(chart, yield* chart.deploy({ ...inOtherNamespace(chart, subjects, choice), onlyKinds: kinds }))
+    releases.set(chart, yield* chart.deploy({ ...inOtherNamespace(chart, subjects, releaseOptions), onlyKinds: kinds }))
   }
   return releases
 }

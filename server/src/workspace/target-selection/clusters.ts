@@ -35,7 +35,7 @@ import { bindsAccount, hasSubject, mayHaveSubject, type Query, withAddressesReso
 import { rankTargets, without } from './rank.ts'
 
 /** The clusters to ask. They are alternatives. */
-export interface ClusterChoice {
+export interface TargetSelection {
   /** At least one. */
   clusters: readonly ChosenCluster[]
   /** No target is about the question. The only cluster then has all of them, to find similar names and gaps. */
@@ -53,7 +53,7 @@ export interface ClusterChoice {
 }
 
 /** Runs the five steps that the top of this file describes. Each `yield` is a pause for the language server. */
-export function* chooseClusters(snapshot: Snapshot, asked: Query, options: ExplainOptions): Task<ClusterChoice> {
+export function* selectTargets(snapshot: Snapshot, asked: Query, options: ExplainOptions): Task<TargetSelection> {
   const listed = yield* listWithOpenFile(snapshot, asked, options)
   const query = withAddressesResolved(asked, listed.targets)
   const chosen = chooseTargets(listed, query)

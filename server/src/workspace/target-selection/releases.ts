@@ -13,7 +13,7 @@ import { isNamedSubject } from '../../analyzers/reads.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
-import type { ChartTarget, InstallableChart, ReleaseChoice } from '../charts/chart-target.ts'
+import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { listPolicyKinds } from './contents.ts'
 import { listNetworkPolicies } from './policies.ts'
@@ -36,18 +36,18 @@ export const canBeNamedAfterRelease = (subject: Subject): boolean => isNamedSubj
 export function* chooseReleases(
   charts: readonly InstallableChart[],
   subjects: readonly Subject[],
-  choice: ReleaseChoice,
+  releaseOptions: ReleaseOptions,
   isKnown: (subject: Subject) => boolean,
 ): Task<ChartTarget[]> {
   const named = subjects.filter(isNamedSubject)
-  const defaults = yield* mapTask(charts, chart => deployForSubjects(chart, subjects, choice))
+  const defaults = yield* mapTask(charts, chart => deployForSubjects(chart, subjects, releaseOptions))
   const missing = named
     .filter(subject => canBeNamedAfterRelease(subject) && !isKnown(subject))
     .filter(subject => !defaults.some(release => hasSubject(release, subject)))
   if (missing.length === 0) return defaults
   // An end that other files define is outside the chart, so it does not name the release.
   const inCharts = subjects.filter(subject => !isKnown(subject))
-  const renamed = yield* mapTask(charts, chart => chooseRelease(chart, inCharts, choice))
+  const renamed = yield* mapTask(charts, chart => chooseRelease(chart, inCharts, releaseOptions))
   const explaining = renamed
     .filter(release => countSubjects(release, missing) > 0)
     .sort((a, b) => countSubjects(b, named) - countSubjects(a, named) || a.release.length - b.release.length)
@@ -62,7 +62,7 @@ export function* chooseReleases(
   })
   const alternatives = yield* mapTask(best, release => {
     const chart = charts[renamed.indexOf(release)] as InstallableChart
-    return findAlternativeRelease(chart, release, { missing, subjects }, choice)
+    return findAlternativeRelease(chart, release, { missing, subjects }, releaseOptions)
   })
   return [...releases, ...alternatives.flat()]
 }
@@ -75,17 +75,17 @@ function* findAlternativeRelease(
   chart: InstallableChart,
   release: ChartTarget,
   { missing, subjects }: { missing: readonly Subject[]; subjects: readonly Subject[] },
-  choice: ReleaseChoice,
+  releaseOptions: ReleaseOptions,
 ): Task<ChartTarget[]> {
   const inRelease = missing.find(subject => hasSubject(release, subject))
   const otherEnd = missing.find(subject => !hasSubject(release, subject))
   if (!inRelease || !otherEnd) return []
-  const probe = yield* chart.deploy({ ...choice, release: PROBE, namespace: undefined })
+  const probe = yield* chart.deploy({ ...releaseOptions, release: PROBE, namespace: undefined })
   if (readReleaseNames(inRelease, probe, hasAddedPart).includes(release.release)) return []
   const alternative = yield* findNamedRelease(
     chart,
     subjects.filter(subject => subject !== inRelease),
-    choice,
+    releaseOptions,
   )
   const isNamedByOther = alternative.release !== release.release && hasSubject(alternative, otherEnd)
   return isNamedByOther ? [alternative] : []
@@ -101,16 +101,16 @@ const hasAddedPart = (probed: string): boolean => probed !== PROBE
 export function* chooseRelease(
   chart: InstallableChart,
   subjects: readonly Subject[],
-  choice: ReleaseChoice,
+  releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
-  const { withDefaultValues, components, kinds, switches } = yield* searchSwitches(chart, subjects, choice)
+  const { withDefaultValues, components, kinds, switches } = yield* searchSwitches(chart, subjects, releaseOptions)
   const compare = (a: ChartTarget, b: ChartTarget, counted = subjects) =>
     countSubjects(b, counted) - countSubjects(a, counted) || a.release.length - b.release.length
   const switchedOn = yield* mapTask(switches, function* (set) {
     // Most switches are for other components, which the few templates of these kinds already show.
-    const trial = yield* findNamedRelease(chart, subjects, { ...choice, set, onlyKinds: kinds })
+    const trial = yield* findNamedRelease(chart, subjects, { ...releaseOptions, set, onlyKinds: kinds })
     const isBetter = countSubjects(trial, components) > 0 && compare(trial, withDefaultValues, components) < 0
-    return isBetter ? yield* findNamedRelease(chart, subjects, { ...choice, set }) : []
+    return isBetter ? yield* findNamedRelease(chart, subjects, { ...releaseOptions, set }) : []
   })
   const [best = withDefaultValues] = [withDefaultValues, ...switchedOn.flat()]
     .filter(release => countSubjects(release, components) > 0)
@@ -119,15 +119,15 @@ export function* chooseRelease(
 }
 
 /** The subjects that are named like components of the chart, and the values that may switch them on if it lacks one. */
-function* searchSwitches(chart: InstallableChart, subjects: readonly Subject[], choice: ReleaseChoice) {
-  const withDefaultValues = yield* findNamedRelease(chart, subjects, choice)
+function* searchSwitches(chart: InstallableChart, subjects: readonly Subject[], releaseOptions: ReleaseOptions) {
+  const withDefaultValues = yield* findNamedRelease(chart, subjects, releaseOptions)
   const components = subjects.filter(subject => isNamedLikeComponent(subject, chart))
   const isNamedLikeRelease = withDefaultValues.release.includes(`${chart.chart.name}-`)
   const unexplained = components.find(subject => isNamedLikeRelease || !hasSubject(withDefaultValues, subject))
   const kinds = unexplained?.type === 'account' ? ACCOUNT_KINDS : WORKLOAD_KINDS
   const { release, namespace } = withDefaultValues
   const result = unexplained
-    ? yield* chart.findSwitches({ ...choice, release, namespace }, kinds)
+    ? yield* chart.findSwitches({ ...releaseOptions, release, namespace }, kinds)
     : { switches: [], isCut: false }
   return { ...result, withDefaultValues, components, kinds }
 }
@@ -140,10 +140,10 @@ export function* listChartsWithCutSearch(
   charts: readonly InstallableChart[],
   missing: readonly Subject[],
   subjects: readonly Subject[],
-  choice: ReleaseChoice,
+  releaseOptions: ReleaseOptions,
 ): Task<InstallableChart[]> {
   const candidates = charts.filter(chart => missing.some(subject => isNamedLikeComponent(subject, chart)))
-  const searches = yield* mapTask(candidates, chart => searchSwitches(chart, subjects, choice))
+  const searches = yield* mapTask(candidates, chart => searchSwitches(chart, subjects, releaseOptions))
   return candidates.filter((_, i) => searches[i]?.isCut)
 }
 
@@ -156,17 +156,17 @@ const ACCOUNT_KINDS = ['ServiceAccount']
 function* findNamedRelease(
   chart: InstallableChart,
   subjects: readonly Subject[],
-  choice: ReleaseChoice,
+  releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
-  const byDefault = yield* deployForSubjects(chart, subjects, choice)
+  const byDefault = yield* deployForSubjects(chart, subjects, releaseOptions)
   const named = subjects.filter(canBeNamedAfterRelease)
   const defaultCount = countSubjects(byDefault, named)
   if (chart.definition.release !== undefined || defaultCount === named.length) return byDefault
-  const probe = yield* chart.deploy({ ...choice, release: PROBE, namespace: undefined })
+  const probe = yield* chart.deploy({ ...releaseOptions, release: PROBE, namespace: undefined })
   const missing = named.filter(subject => !hasSubject(byDefault, subject))
   let withLabel: ChartTarget | undefined
   for (const name of listReleaseNames(named, byDefault, probe)) {
-    const release = yield* deployForSubjects(chart, subjects, { ...choice, release: name })
+    const release = yield* deployForSubjects(chart, subjects, { ...releaseOptions, release: name })
     const count = countSubjects(release, named)
     if (count > defaultCount) return release
     if (count === defaultCount && missing.some(subject => hasReleaseLabel(release, subject, probe)))
@@ -251,20 +251,20 @@ const hasReleaseLabel = (release: ChartTarget, { labels = {} }: Subject, probe: 
 export function* deployForSubjects(
   chart: InstallableChart,
   subjects: readonly Subject[],
-  choice: ReleaseChoice,
+  releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
-  if (choice.namespace !== undefined) return yield* chart.deploy(choice)
+  if (releaseOptions.namespace !== undefined) return yield* chart.deploy(releaseOptions)
   const isPerson = subjects.some(({ type }) => type === 'user')
   const namespace = subjects.find(subject => subject.namespace && (isProgram(subject) || isPerson))?.namespace
-  const release = yield* chart.deploy({ ...choice, namespace })
+  const release = yield* chart.deploy({ ...releaseOptions, namespace })
   const inChart = subjects
     .filter(isProgram)
     .filter(subject => findMatchesInAnyNamespace(subject, release).length > 0 || isSelectedByLabels(subject, release))
   if (inChart.length > 0)
-    return yield* chart.deploy({ ...choice, namespace: inChart.find(subject => subject.namespace)?.namespace })
+    return yield* chart.deploy({ ...releaseOptions, namespace: inChart.find(subject => subject.namespace)?.namespace })
   if (namespace === undefined || !hasNetworkPolicyIn(namespace, release)) return release
   // A chart that prints a policy for each tenant is not installed into a tenant's namespace.
-  const elsewhere = inOtherNamespace(chart, subjects, choice)
+  const elsewhere = inOtherNamespace(chart, subjects, releaseOptions)
   const policies = yield* chart.deploy({ ...elsewhere, onlyKinds: listPolicyKinds('network-policy') })
   return hasNetworkPolicyIn(namespace, policies) ? yield* chart.deploy(elsewhere) : release
 }
@@ -276,8 +276,8 @@ const hasNetworkPolicyIn = (namespace: string, release: ChartTarget): boolean =>
 export function inOtherNamespace(
   { chart }: InstallableChart,
   subjects: readonly Subject[],
-  choice: ReleaseChoice,
-): ReleaseChoice {
+  releaseOptions: ReleaseOptions,
+): ReleaseOptions {
   const isDefaultNamed = subjects.some(({ namespace }) => namespace === 'default')
-  return { ...choice, namespace: choice.namespace ?? (isDefaultNamed ? chart.name : 'default') }
+  return { ...releaseOptions, namespace: releaseOptions.namespace ?? (isDefaultNamed ? chart.name : 'default') }
 }

@@ -3,7 +3,7 @@
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { type ChartTarget, isFileOfChart, toReleaseChoice } from '../charts/chart-target.ts'
+import { type ChartTarget, isFileOfChart, toReleaseOptions } from '../charts/chart-target.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Target } from '../target.ts'
@@ -39,8 +39,8 @@ export function* listTargetsFor(snapshot: Snapshot, query: Query, options: Expla
   const openCharts = charts.filter(chart => openFile !== undefined && isFileOfChart(chart, openFile))
   const hasSelection = selectedCharts.length > 0 || outermost.some(isSelected)
   const built = hasSelection ? outermost : yield* withIncludedKustomizations(snapshot, outermost, query)
-  const choice = toReleaseChoice(options)
-  const releases = yield* renderChartsFor(query, choice, {
+  const releaseOptions = toReleaseOptions(options)
+  const releases = yield* renderChartsFor(query, releaseOptions, {
     charts: selectedCharts.length > 0 ? selectedCharts : charts,
     built,
     needed: [...selectedCharts, ...openCharts],
@@ -48,7 +48,7 @@ export function* listTargetsFor(snapshot: Snapshot, query: Query, options: Expla
   })
   const targets = [...built, ...(yield* mapTask(releases, release => withOpenTemplate(release, openFile)))]
   if (hasSelection) return { targets, selected: targets.filter(isSelected), openFile }
-  const search = { targets, includedCharts, choice, nameOf: snapshot.nameOf }
+  const search = { targets, includedCharts, releaseOptions, nameOf: snapshot.nameOf }
   return { targets: yield* withMissingAccount(query, search), selected: [], openFile }
 }
 

@@ -8,7 +8,7 @@ import type { Subject } from '../../analyzers/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
-import type { ChartTarget, InstallableChart, ReleaseChoice } from '../charts/chart-target.ts'
+import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
 import type { ReadTest } from './conflicts.ts'
 import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from './contents.ts'
@@ -32,7 +32,11 @@ export interface ChartSearch {
  * Returns one release of each chart that can matter: the selected and open charts, those whose text mentions what the
  * question names, and those that can add a role or policy to them.
  */
-export function* renderChartsFor(query: Query, choice: ReleaseChoice, search: ChartSearch): Task<ChartTarget[]> {
+export function* renderChartsFor(
+  query: Query,
+  releaseOptions: ReleaseOptions,
+  search: ChartSearch,
+): Task<ChartTarget[]> {
   const { charts, needed } = search
   if (charts.length === 0) return []
   const built = search.built.filter(isSwitchedOn)
@@ -42,14 +46,19 @@ export function* renderChartsFor(query: Query, choice: ReleaseChoice, search: Ch
 
   const neededReleases = yield* mapTask(
     charts.filter(chart => needed.includes(chart)),
-    chart => chooseRelease(chart, subjects, choice),
+    chart => chooseRelease(chart, subjects, releaseOptions),
   )
   const isInNeeded = (subject: Subject) => neededReleases.some(release => hasSubject(release, subject))
   const others = query.skipsCharts ? [] : charts.filter(chart => !needed.includes(chart))
   const render = function* (wantedCharts: readonly InstallableChart[]) {
     return [
       ...neededReleases,
-      ...(yield* chooseReleases(wantedCharts, subjects, choice, subject => isKnown(subject) || isInNeeded(subject))),
+      ...(yield* chooseReleases(
+        wantedCharts,
+        subjects,
+        releaseOptions,
+        subject => isKnown(subject) || isInNeeded(subject),
+      )),
     ]
   }
 
@@ -57,7 +66,12 @@ export function* renderChartsFor(query: Query, choice: ReleaseChoice, search: Ch
   const likelyReleases = yield* render(mentioning)
   if (needsAllCharts(query, [...built, ...likelyReleases], search)) return yield* render(others)
   const remaining = others.filter(chart => !mentioning.includes(chart))
-  const relevant = yield* findRelevantReleases(remaining, [...built, ...likelyReleases], { ...query, subjects }, choice)
+  const relevant = yield* findRelevantReleases(
+    remaining,
+    [...built, ...likelyReleases],
+    { ...query, subjects },
+    releaseOptions,
+  )
   return [...likelyReleases, ...relevant]
 }
 
@@ -66,7 +80,7 @@ function* findRelevantReleases(
   charts: readonly InstallableChart[],
   targets: readonly Target[],
   query: Query,
-  choice: ReleaseChoice,
+  releaseOptions: ReleaseOptions,
 ): Task<ChartTarget[]> {
   const { analyzer, subjects } = query
   // Nearly every chart has a ClusterRole, and that does not make it a part of the cluster that the user has chosen.
@@ -75,7 +89,7 @@ function* findRelevantReleases(
     isRelated: createReleaseTest(query, createReadTest([...targets, ...candidates], query)),
   })
   const kinds = listPolicyKinds(analyzer)
-  return (yield* findRelated({ charts, built: [], kinds, subjects, choice, createTest })).releases
+  return (yield* findRelated({ charts, built: [], kinds, subjects, releaseOptions, createTest })).releases
 }
 
 /** Tests whether a release has an object that the answer reads, or binds one of its subjects. */

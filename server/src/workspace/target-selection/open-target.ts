@@ -9,7 +9,7 @@ import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Target } from '../target.ts'
 import { joinTargets } from './chosen-cluster.ts'
-import { type ClusterChoice, chooseClusters } from './clusters.ts'
+import { selectTargets, type TargetSelection } from './clusters.ts'
 import type { Query } from './query.ts'
 import { readDeclaredSubjects } from './subjects.ts'
 
@@ -26,15 +26,15 @@ const EVERYTHING: Query = { subjects: [] }
 
 /** Renders only the charts that are selected or open, because a repository can have a hundred. */
 export function* openTarget(snapshot: Snapshot, options: ExplainOptions): Task<OpenTarget> {
-  return toOpenTarget(snapshot, yield* chooseClusters(snapshot, { ...EVERYTHING, skipsCharts: true }, options), options)
+  return toOpenTarget(snapshot, yield* selectTargets(snapshot, { ...EVERYTHING, skipsCharts: true }, options), options)
 }
 
 /** The same for names to suggest. If only charts have any, as for a question in an audit policy, they are all rendered. */
 export function* targetWithNames(snapshot: Snapshot, options: ExplainOptions): Task<OpenTarget> {
   const open = yield* openTarget(snapshot, options)
   if (open.objects().some(object => object.rendered || object.memo(readDeclaredSubjects).length > 0)) return open
-  const choice = yield* chooseClusters(snapshot, EVERYTHING, { ...options, openFile: undefined })
-  return { ...toOpenTarget(snapshot, choice, options), chosen: open.chosen }
+  const selection = yield* selectTargets(snapshot, EVERYTHING, { ...options, openFile: undefined })
+  return { ...toOpenTarget(snapshot, selection, options), chosen: open.chosen }
 }
 
 /**
@@ -43,7 +43,7 @@ export function* targetWithNames(snapshot: Snapshot, options: ExplainOptions): T
  */
 function toOpenTarget(
   snapshot: Snapshot,
-  { clusters, selected }: ClusterChoice,
+  { clusters, selected }: TargetSelection,
   { openFile, namespace }: ExplainOptions,
 ): OpenTarget {
   const targets = [...new Set(clusters.flatMap(cluster => cluster.targets))]

@@ -4,7 +4,7 @@ import type { Subject } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
 import { inTargetNamespace } from '../../objects/applied-to.ts'
-import type { InstallableChart, ReleaseChoice } from '../charts/chart-target.ts'
+import type { InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { replaceSubjectAccounts } from '../kustomize/names.ts'
 import { type Resource, readObjectName, withRoot } from '../kustomize/resource.ts'
 import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
@@ -16,7 +16,7 @@ export interface AccountSearch {
   targets: readonly Target[]
   /** The charts that a kustomization or an application installs. People can still install them under other names. */
   includedCharts: readonly InstallableChart[]
-  choice: ReleaseChoice
+  releaseOptions: ReleaseOptions
   nameOf(path: string): string
 }
 
@@ -25,7 +25,7 @@ export interface AccountSearch {
  * release of an included chart, or, after a denial, a kustomization in the account's namespace.
  */
 export function* withMissingAccount(query: Query, search: AccountSearch): Task<readonly Target[]> {
-  const { targets, includedCharts, choice, nameOf } = search
+  const { targets, includedCharts, releaseOptions, nameOf } = search
   // Every namespace has the account "default".
   const account = query.subjects.find(({ type, name }) => type === 'account' && name !== 'default')
   if (!account) return targets
@@ -40,7 +40,7 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
   if (switchedOn.some(hasAccount)) return switchedOn
   // With a free release name, any chart would fit any account.
   const namedCharts = includedCharts.filter(({ chart }) => account.name?.includes(chart.name))
-  const releases = (yield* chooseReleases(namedCharts, query.subjects, choice, () => false)).filter(hasAccount)
+  const releases = (yield* chooseReleases(namedCharts, query.subjects, releaseOptions, () => false)).filter(hasAccount)
   if (releases.length > 0) return [...targets, ...releases]
   const wasDenied = query.request && 'wasDenied' in query.request && query.request.wasDenied
   return wasDenied ? replaceIfFound(target => moveToAccount(target, account)) : targets
