@@ -20,11 +20,11 @@ export interface Reads {
 export interface GapQuestion {
   /** Absent for a list. */
   request?: Request | undefined
-  subjects: readonly Subject[]
+  participants: readonly Participant[]
   /** The answer without the gaps. */
   connection?: ConnectionOutcome | undefined
-  /** The namespaces in which a subject can be. */
-  namespacesOf(subject: Subject): readonly string[]
+  /** The namespaces in which a participant can be. */
+  namespacesOf(participant: Participant): readonly string[]
   /** The namespaces of all known workloads. */
   listPodNamespaces(): readonly string[]
 }
@@ -33,7 +33,7 @@ export interface GapQuestion {
  * What a question names: a service account, a user or group, the pods of a workload or Service or with some labels, or the
  * namespace of a request.
  */
-export interface Subject {
+export interface Participant {
   type: 'account' | 'user' | 'group' | 'pods' | 'namespace'
   namespace?: string | undefined
   name?: string | undefined
@@ -42,7 +42,7 @@ export interface Subject {
   isClusterWide?: boolean
 }
 
-export const toPodsSubject = (end: Exclude<End, { ip: string }>): Subject => ({
+export const toPodsParticipant = (end: Exclude<End, { ip: string }>): Participant => ({
   type: 'pods',
   namespace: end.namespace,
   name: nameAt(end),
@@ -56,7 +56,7 @@ function nameAt(end: End): string | undefined {
 }
 
 /** Whether it is more than a namespace. */
-export const isNamedSubject = ({ name, labels = {} }: Subject): boolean =>
+export const isNamedParticipant = ({ name, labels = {} }: Participant): boolean =>
   name !== undefined || Object.keys(labels).length > 0
 
 export const readLabelKeys = memoizeByObject(({ root, path }: KubernetesObject): string[] => [

@@ -22,7 +22,7 @@ export interface Obstacle {
 export interface ObstacleSide {
   side: 'egress' | 'ingress'
   /** The workload of this end; undefined if no file has it. */
-  subject: KubernetesObject | undefined
+  selectedEnd: KubernetesObject | undefined
   /** The other end. The rule for an address without an IP, such as kube-apiserver, is the same in every cluster. */
   peer: { type: 'pod'; workload: KubernetesObject | undefined } | { type: 'address'; hasIp: boolean }
 }

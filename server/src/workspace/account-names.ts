@@ -13,8 +13,8 @@ import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 import type { Target } from './target.ts'
 import { isEntryPoint, isSwitchedOn } from './target.ts'
+import { type DeclaredParticipant, findMatches } from './target-selection/participants.ts'
 import { chooseRelease } from './target-selection/releases.ts'
-import { type DeclaredSubject, findMatches } from './target-selection/subjects.ts'
 
 /**
  * Resolves the name after --as to a full user name. A short name means a service account, unless a binding or an audit
@@ -55,10 +55,10 @@ function listUserNames({ kind, root, path }: KubernetesObject): string[] {
  * Charts are only rendered if no other target has the account. This is a heuristic: of several charts, only those whose
  * name is a part of the account's name are tried, because with a free release name any chart would fit any account.
  */
-function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredSubject[]> {
+function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredParticipant[]> {
   const { built: targets, charts } = yield* snapshot.targets()
-  const subject = { type: 'account', name } as const
-  const accountsIn = (targets: readonly Target[]) => targets.flatMap(target => findMatches(subject, target))
+  const participant = { type: 'account', name } as const
+  const accountsIn = (targets: readonly Target[]) => targets.flatMap(target => findMatches(participant, target))
   const ofEntryPoints = accountsIn(targets.filter(isEntryPoint).filter(isSwitchedOn))
   const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(targets.filter(isSwitchedOn))
   if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
@@ -66,7 +66,7 @@ function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredSubj
   const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isSpelled(chart))
   const releaseOptions = toReleaseOptions({})
   const releases = yield* mapTask(likely, chart =>
-    isSpelled(chart) ? chooseRelease(chart, [subject], releaseOptions) : chart.deploy(releaseOptions),
+    isSpelled(chart) ? chooseRelease(chart, [participant], releaseOptions) : chart.deploy(releaseOptions),
   )
   // The namespace of a release is up to the question, unless the user has set it.
   return releases.flatMap((release, i) =>

@@ -25,7 +25,7 @@ import { listInputPaths, type Project } from './project.ts'
 import type { Target } from './target.ts'
 import { embeddedInFiles } from './target.ts'
 import { groupAllTargets, type TargetGroup } from './target-selection/conflicts.ts'
-import { preloadObjects } from './target-selection/subjects.ts'
+import { preloadObjects } from './target-selection/participants.ts'
 
 export interface Targets {
   /** The entry points, and then the other targets that nothing includes. Without charts. */

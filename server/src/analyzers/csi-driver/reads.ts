@@ -9,8 +9,8 @@ export const STORAGE_KINDS = ['CSIDriver', 'StorageClass', 'PersistentVolume', '
 export const csiDriverReads: Reads = {
   kinds: [...STORAGE_KINDS, 'ServiceAccount'],
   isReadIfNamed: isWorkload,
-  findDecidingGaps: (gaps, { subjects, namespacesOf }) =>
-    subjects.length === 0
+  findDecidingGaps: (gaps, { participants, namespacesOf }) =>
+    participants.length === 0
       ? gaps
-      : gaps.filter(({ scope }) => canScopeHold(scope, { namespaces: subjects.flatMap(namespacesOf) })),
+      : gaps.filter(({ scope }) => canScopeHold(scope, { namespaces: participants.flatMap(namespacesOf) })),
 }

@@ -13,17 +13,17 @@ import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listMappings } from '../../yaml/walk.ts'
-import { type GapQuestion, type Reads, toPodsSubject } from '../reads.ts'
+import { type GapQuestion, type Reads, toPodsParticipant } from '../reads.ts'
 
 export const networkPolicyReads: Reads = {
   kinds: [...NETWORK_POLICY_KINDS, 'Namespace'],
   isReadIfNamed: object => object.kind === 'Service' || isWorkload(object),
   findDecidingGaps(gaps, question) {
-    const { request, subjects, namespacesOf, listPodNamespaces } = question
+    const { request, participants, namespacesOf, listPodNamespaces } = question
     if (request && 'from' in request) return findConnectionGaps(gaps, request, question)
-    if (subjects.length === 0) return gaps
+    if (participants.length === 0) return gaps
     // A list of connections has the pods of all namespaces, and the policies on their side count too.
-    const namespaces = [...subjects.flatMap(namespacesOf), ...listPodNamespaces()]
+    const namespaces = [...participants.flatMap(namespacesOf), ...listPodNamespaces()]
     return gaps.filter(({ scope }) => canScopeHold(scope, { namespaces }))
   },
 }
@@ -41,8 +41,8 @@ function findConnectionGaps(
   { connection: outcome, namespacesOf }: GapQuestion,
 ): Gap[] {
   const sides = [['egress', from] as const, ['ingress', to] as const].flatMap(([direction, end]) => {
-    if ('ip' in end || outcome?.hosts?.includes(toPodsSubject(end).name ?? '')) return []
-    const namespaces = namespacesOf(toPodsSubject(end))
+    if ('ip' in end || outcome?.hosts?.includes(toPodsParticipant(end).name ?? '')) return []
+    const namespaces = namespacesOf(toPodsParticipant(end))
     return describeSide(
       direction,
       gaps.filter(({ scope }) => canScopeHold(scope, { namespaces })),

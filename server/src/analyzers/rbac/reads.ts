@@ -9,7 +9,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listScalarTexts } from '../../yaml/walk.ts'
-import { type GapQuestion, isNamedSubject, type Reads, readLabelKeys } from '../reads.ts'
+import { type GapQuestion, isNamedParticipant, type Reads, readLabelKeys } from '../reads.ts'
 import { CLUSTER_SCOPED, RBAC_KINDS } from './names.ts'
 
 export const ROLES_AND_BINDINGS: readonly string[] = RBAC_KINDS
@@ -22,15 +22,17 @@ export const rbacReads: Reads = {
 
 /**
  * Whether a gap can have a binding for the request. This is a heuristic: an unknown chart is assumed to bind only accounts
- * of its own namespace, anyone within that namespace, and the subjects that its values list.
+ * of its own namespace, anyone within that namespace, and the participants that its values list.
  */
-function canGrant({ scope, object }: Gap, { subjects, request }: GapQuestion): boolean {
+function canGrant({ scope, object }: Gap, { participants, request }: GapQuestion): boolean {
   const askedNamespace =
-    request && 'verb' in request ? request.namespace : subjects.find(subject => !isNamedSubject(subject))?.namespace
-  const isInAnyNamespace = request === undefined && !subjects.some(({ isClusterWide }) => isClusterWide)
+    request && 'verb' in request
+      ? request.namespace
+      : participants.find(participant => !isNamedParticipant(participant))?.namespace
+  const isInAnyNamespace = request === undefined && !participants.some(({ isClusterWide }) => isClusterWide)
   if (!canScopeHold(scope, { kinds: CLUSTER_SCOPED }))
     return askedNamespace ? canScopeHold(scope, { namespaces: [askedNamespace] }) : isInAnyNamespace
-  const named = subjects.filter(isNamedSubject)
+  const named = participants.filter(isNamedParticipant)
   // Its accounts can be among all who have a permission.
   if (request === undefined && named.length === 0) return true
   if (scope.accounts) return named.some(({ type, name = '' }) => type === 'account' && scope.accounts?.includes(name))

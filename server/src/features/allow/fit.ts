@@ -33,7 +33,7 @@ export function addsCallerToChart(remedy: Remedy, { sides = [] }: Obstacle, snap
     const installed = objects[0] && installedChartOf(objects[0])
     // An application of these files is the chart's one installation.
     if (!installed || installed.inlineValues || hasPeerInChart(ingress, installed)) return false
-    if (ingress.subject && !isFromChart(ingress.subject, installed)) return false
+    if (ingress.selectedEnd && !isFromChart(ingress.selectedEnd, installed)) return false
     return ingress.peer.type === 'address'
       ? ingress.peer.hasIp
       : !objects.some(object => hasNamespaceSelector(object, snapshot))

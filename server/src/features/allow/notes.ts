@@ -9,8 +9,8 @@ import { canBeDownloaded, destinationOf } from '../../cluster/gap.ts'
 import { formatKindAndName } from '../../objects/changes.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import { createBindingTest } from '../../workspace/target-selection/relevance.ts'
-import { listSubjects } from '../../workspace/target-selection/subjects.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
 import { answerRequest } from '../query/answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
@@ -33,7 +33,7 @@ export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly strin
 function* nameRejectedBindings({ start, questions, options }: Search): Task<string[]> {
   const bindings = yield* mapTask(questions, function* (question) {
     const { listRejected } = yield* findAskedCluster(start, question, options)
-    return listRejected().filter(createBindingTest({ subjects: listSubjects(question.requests[0]) }))
+    return listRejected().filter(createBindingTest({ participants: listParticipants(question.requests[0]) }))
   })
   const titles = new Set(bindings.flat().map(formatKindAndName))
   if (titles.size === 0) return []

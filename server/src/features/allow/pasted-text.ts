@@ -2,7 +2,7 @@
 
 import type { PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
-import { listSubjects } from '../../workspace/target-selection/subjects.ts'
+import { listParticipants } from '../../workspace/target-selection/participants.ts'
 
 /** Where a request comes from. `pasted` is one error or event, and `log` is a text with any number of them. */
 export type RequestOrigin = 'typed' | 'pasted' | 'log'
@@ -22,7 +22,7 @@ const isPasted = (request: Request): boolean => 'isPasted' in request && request
 export function explainRefusal(request: Request, origin: RequestOrigin): string | undefined {
   if (stringsIn(request).some(text => TEMPLATE_CODE.test(text))) return 'One of its names would be template code'
   if (origin === 'typed' || !('verb' in request)) return undefined
-  const isAnonymous = listSubjects(request).some(({ type, name }) => type === 'user' && name === 'system:anonymous')
+  const isAnonymous = listParticipants(request).some(({ type, name }) => type === 'user' && name === 'system:anonymous')
   if (isAnonymous) return 'No edit from pasted text grants to anonymous users. If you mean it, type the request'
   if (origin === 'log' && asksForWildcard(request))
     return 'No edit from a log grants a wildcard. If you mean it, paste this error alone'

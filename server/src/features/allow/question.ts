@@ -2,7 +2,7 @@
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { analyzerById } from '../../analyzers/index.ts'
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { type Obstacle, objectsOfEdit } from '../../analyzers/remedy.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
@@ -26,8 +26,8 @@ import type { Target } from '../../workspace/target.ts'
 import { type ChosenCluster, joinTargets } from '../../workspace/target-selection/chosen-cluster.ts'
 import { joinGroup } from '../../workspace/target-selection/clusters.ts'
 import { listPolicyKinds } from '../../workspace/target-selection/contents.ts'
-import { bindsAccount, hasSubject, mayHaveSubject } from '../../workspace/target-selection/query.ts'
-import { listSubjects } from '../../workspace/target-selection/subjects.ts'
+import { listParticipants } from '../../workspace/target-selection/participants.ts'
+import { bindsAccount, hasParticipant, mayHaveParticipant } from '../../workspace/target-selection/query.ts'
 import { findAnsweringAnalyzers } from '../query/answers.ts'
 
 /** Requests about the same subjects in the same namespaces. They are asked in the same cluster. */
@@ -54,7 +54,7 @@ export interface Copy {
 
 export function groupIntoQuestions(requests: readonly Request[]): Question[] {
   const keyOf = (request: Request) =>
-    JSON.stringify([findAnsweringAnalyzers(request), listSubjects(request), listRequestNamespaces(request)])
+    JSON.stringify([findAnsweringAnalyzers(request), listParticipants(request), listRequestNamespaces(request)])
   return [...groupBy(requests, keyOf).values()].flatMap(([first, ...rest]) =>
     first ? { requests: [first, ...rest] } : [],
   )
@@ -87,7 +87,7 @@ function createObstacleQuery(question: Question, options: ExplainOptions): Snaps
   return {
     analyzer: findQuestionAnalyzer(question),
     request,
-    subjects: listSubjects(request),
+    participants: listParticipants(request),
     namespaces: listRequestNamespaces(request),
     ask: cluster => completedTask(askForObstacle(cluster, question, options)),
     isSame: (a, b) => a?.key === b?.key,
@@ -132,7 +132,7 @@ function* prepareQuestion(snapshot: Snapshot, question: Question, options: Expla
       selection.clusters.length > 1 && selection.clusters.every(cluster => toAsked(cluster).findObstacle()),
     hasPlace:
       !selection.isEmpty &&
-      query.subjects.every(subject => subject.type !== 'account' || isAccountOf(candidate, subject)),
+      query.participants.every(participant => participant.type !== 'account' || isAccountOf(candidate, participant)),
     findObstacle: () =>
       askForObstacle(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options, snapshot),
     listRejected: () => context.admittedIn(candidate).rejected,
@@ -141,8 +141,9 @@ function* prepareQuestion(snapshot: Snapshot, question: Question, options: Expla
 }
 
 /** Every namespace has the account "default". */
-const isAccountOf = ({ targets }: ChosenCluster, account: Subject): boolean =>
-  account.name === 'default' || targets.some(target => hasSubject(target, account) || mayHaveSubject(target, account))
+const isAccountOf = ({ targets }: ChosenCluster, account: Participant): boolean =>
+  account.name === 'default' ||
+  targets.some(target => hasParticipant(target, account) || mayHaveParticipant(target, account))
 
 /** The cluster of the question's copy. `printed` are further documents that count as applied. */
 export function* findAskedCluster(
@@ -197,13 +198,13 @@ function toDenyingCopy({ candidate, findObstacle }: AskedCluster, { nameOf }: Sn
   if (!obstacle) return []
   const paths = candidate.targets.map(({ path }) => path)
   const home = findSourcePaths(listBlamedObjects(obstacle), candidate).find(path => paths.includes(path))
-  const isBound = (subject: Subject) => candidate.targets.some(target => bindsAccount(target, subject))
+  const isBound = (participant: Participant) => candidate.targets.some(target => bindsAccount(target, participant))
   return [
     {
       name: nameOf(home ?? paths[0] ?? ''),
       paths: new Set(paths),
       hasObjectAtFault: obstacle.remedies.some(({ edits }) => edits.some(edit => 'object' in edit)),
-      bindsAccount: listSubjects(question.requests[0]).some(isBound),
+      bindsAccount: listParticipants(question.requests[0]).some(isBound),
     },
   ]
 }

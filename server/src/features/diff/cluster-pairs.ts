@@ -91,7 +91,7 @@ function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: Expla
   const snapshot = snapshots[version]
   const { charts, grouped } = yield* snapshot.targets()
   if (options.target !== undefined || charts.some(({ isNamed }) => isNamed)) {
-    const { clusters, selected } = yield* selectTargets(snapshot, { subjects: [] }, options)
+    const { clusters, selected } = yield* selectTargets(snapshot, { participants: [] }, options)
     const groups = clusters.map(({ targets }) => targets)
     if (options.target === undefined) return groups
     // A chart is a cluster of its own, as it is without a selection.

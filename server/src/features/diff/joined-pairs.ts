@@ -18,9 +18,9 @@ import {
 } from '../../workspace/target-selection/changes.ts'
 import { createDefinitionLister, findCompatibleSets } from '../../workspace/target-selection/conflicts.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace } from '../../workspace/target-selection/contents.ts'
+import { listDeclaredParticipants } from '../../workspace/target-selection/participants.ts'
 import { isOnlyBoundIn, without } from '../../workspace/target-selection/rank.ts'
 import { findRelated } from '../../workspace/target-selection/related.ts'
-import { listDeclaredSubjects } from '../../workspace/target-selection/subjects.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 
 /** The cluster of a pair again, with the other targets that are relevant to its changes. Those that conflict get a pair each. */
@@ -87,14 +87,14 @@ function* findRelatedToChanges(
   const entryPoints = pair.after.filter(isEntryPoint)
   const canJoin = (target: Target) =>
     entryPoints.length === 0 ||
-    listDeclaredSubjects(target).some(({ type, namespace, name }) =>
+    listDeclaredParticipants(target).some(({ type, namespace, name }) =>
       isOnlyBoundIn([target], entryPoints, { type, namespace, name }),
     )
   return yield* findRelated({
     charts: charts.filter(({ chart }) => !pair.after.some(release => isChart(release) && release.chart === chart)),
     built: without(built, pair.after).filter(target => isSwitchedOn(target) && !isEntryPoint(target)),
     kinds: listKindsForChanges(changed),
-    subjects: [{ type: 'pods', namespace: findWrittenNamespace(changed) }],
+    participants: [{ type: 'pods', namespace: findWrittenNamespace(changed) }],
     releaseOptions: toReleaseOptions(options),
     createTest(candidates) {
       const isRead = createChangeTest(changed, [...pair.after, ...candidates])

@@ -25,7 +25,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { preloadWritten } from '../../workspace/snapshot.ts'
 import { findStoredCluster } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
-import { listSubjects } from '../../workspace/target-selection/subjects.ts'
+import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import {
   describeAlternatives,
   readAllowedOutcome,
@@ -94,7 +94,7 @@ function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, o
   const noteRejection = (drafts: ExplanationDraft[]) => (rejected ? withRejection(drafts, rejected) : drafts)
   if (question.isObserved) return withAbout(noteRejection(value).map(draft => withEvidence(draft, answer, snapshot)))
   if (answer.hasNoTarget && !question.isFinal?.(value))
-    return withAbout(value.map(draft => withoutVerdict(draft, question.subjects, answer, snapshot)))
+    return withAbout(value.map(draft => withoutVerdict(draft, question.participants, answer, snapshot)))
   const shown = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
   const drafts = shown.flatMap(({ value, conditions }) => value.map(draft => withConditions(draft, conditions)))
   const { wordFor } = question
@@ -133,7 +133,7 @@ function createQuestion(
   const common = {
     analyzer,
     request,
-    subjects: listSubjects(request),
+    participants: listParticipants(request),
     ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
     namespaces: listRequestNamespaces(request),
     decidingObjects: (answers: ExplanationDraft[]) =>

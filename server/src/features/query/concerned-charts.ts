@@ -4,8 +4,8 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { selectTargets } from '../../workspace/target-selection/clusters.ts'
-import { hasSubject } from '../../workspace/target-selection/query.ts'
-import { listSubjects } from '../../workspace/target-selection/subjects.ts'
+import { listParticipants } from '../../workspace/target-selection/participants.ts'
+import { hasParticipant } from '../../workspace/target-selection/query.ts'
 import { findAnsweringAnalyzers } from './answers.ts'
 
 /** The folders of the charts that requests are about. If the files have only one chart, it is that one. */
@@ -17,14 +17,14 @@ export function* findConcernedCharts(
   const { charts } = yield* snapshot.targets()
   if (requests.length === 0 || charts.length === 1) return [...new Set(charts.map(({ chart }) => chart.folder))]
   const byRequest = yield* mapTask(requests, function* (request) {
-    const subjects = listSubjects(request)
+    const participants = listParticipants(request)
     const { clusters } = yield* selectTargets(
       snapshot,
-      { analyzer: findAnsweringAnalyzers(request).at(-1), subjects, request },
+      { analyzer: findAnsweringAnalyzers(request).at(-1), participants, request },
       options,
     )
     const releases = clusters.flatMap(({ targets }) => targets.filter(isChart))
-    return releases.filter(release => subjects.some(subject => hasSubject(release, subject)))
+    return releases.filter(release => participants.some(participant => hasParticipant(release, participant)))
   })
   return [...new Set(byRequest.flat().map(({ chart }) => chart.folder))]
 }

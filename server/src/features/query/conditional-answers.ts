@@ -10,7 +10,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { NamedValue } from '../../workspace/answers/alternatives.ts'
 import type { Condition } from '../../workspace/answers/compare.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
-import { isBindingObject } from '../../workspace/target-selection/subjects.ts'
+import { isBindingObject } from '../../workspace/target-selection/participants.ts'
 import { atValue } from '../../yaml/path.ts'
 import { answerInWords, chooseVerdictWord } from './verdict.ts'
 

@@ -1,7 +1,7 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import { analyzerById } from '../../analyzers/index.ts'
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { emptyProvenance } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Holders, HoldersResult, Permissions, Who } from '../../api/permissions.ts'
@@ -23,7 +23,7 @@ import { policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForTarget } from '../../workspace/snapshot.ts'
-import { listSubjects } from '../../workspace/target-selection/subjects.ts'
+import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { listDependsOn } from './conditional-answers.ts'
 import { readRequestInput } from './explain.ts'
@@ -48,7 +48,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
   const { rows, ...rest } = yield* findWidestList(
     snapshot,
     settings,
-    listSubjects({ verb: '', user }),
+    listParticipants({ verb: '', user }),
     (rbac, ...given) => {
       const draft = rbac.questions.permissions?.(...given, { user, groups })
       return draft && { ...draft, rows: draft.permissions }
@@ -60,8 +60,8 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 /** Who can send a request, whatever its user is. */
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
   const namespace = request.namespace?.replace(ANY_NAMESPACE, '')
-  const subjects: Subject[] = [{ type: 'namespace', namespace, isClusterWide: !request.namespace }]
-  const { rows, ...rest } = yield* findWidestList(snapshot, settings, subjects, (rbac, ...given) => {
+  const participants: Participant[] = [{ type: 'namespace', namespace, isClusterWide: !request.namespace }]
+  const { rows, ...rest } = yield* findWidestList(snapshot, settings, participants, (rbac, ...given) => {
     const draft = rbac.questions.holders?.(...given, request)
     return draft && { ...draft, rows: draft.holders }
   })
@@ -107,11 +107,11 @@ type AskList<R extends Row, Default> = (
 function* findWidestList<R extends Row, Default>(
   snapshot: Snapshot,
   settings: Settings,
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   ask: AskList<R, Default>,
 ) {
   const { locate = object => object } = settings
-  const answer = yield* askSnapshot(snapshot, createListQuestion(subjects, ask, settings), settings)
+  const answer = yield* askSnapshot(snapshot, createListQuestion(participants, ask, settings), settings)
   const { byDefault, dependsOn, notes = [] } = answer.value
   const rows = mergeRows(
     answer.value.rows,
@@ -134,7 +134,7 @@ function* findWidestList<R extends Row, Default>(
  * Describes a list of permissions or holders for `askSnapshot`. Of alternatives that differ, the longest list is shown.
  */
 function createListQuestion<R extends Row, Default>(
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   askList: AskList<R, Default>,
   settings: Settings,
 ): SnapshotQuery<Compared<R, Default>> {
@@ -142,8 +142,8 @@ function createListQuestion<R extends Row, Default>(
   const server = resolveServerSettings(settings)
   return {
     analyzer,
-    subjects,
-    namespaces: subjects.flatMap(({ namespace }) => namespace || []),
+    participants,
+    namespaces: participants.flatMap(({ namespace }) => namespace || []),
     *ask(cluster) {
       yield
       const list = askList(analyzer, cluster.memo(policyObjects), { ...server, cluster: cluster.manifests })

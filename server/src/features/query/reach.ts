@@ -1,7 +1,7 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import type { ReachDraft } from '../../analyzers/reach.ts'
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { emptyProvenance } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
@@ -27,7 +27,7 @@ import { parseScope, resolveReachScope } from './reach-scope.ts'
 /** The workloads of the targets that are asked, which can be the scope. */
 export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
   const snapshot = snapshotForTarget(given, options)
-  const { clusters } = runSync(selectTargets(snapshot, { analyzer: 'network-policy', subjects: [] }, options))
+  const { clusters } = runSync(selectTargets(snapshot, { analyzer: 'network-policy', participants: [] }, options))
   const workloads = clusters.flatMap(
     cluster => cluster.read().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads,
   )
@@ -50,7 +50,7 @@ interface ReachSettings extends ReachOptions {
 export function* listConnections(snapshot: Snapshot, settings: ReachSettings): Task<Reach> {
   const { locate = object => object, mostConnections = Infinity } = settings
   const analyzer = analyzerById('network-policy')
-  const answer = yield* askSnapshot(snapshot, createClusterQuery(analyzer, listScopeSubjects(settings)), settings)
+  const answer = yield* askSnapshot(snapshot, createClusterQuery(analyzer, listScopeParticipants(settings)), settings)
   const context = { ...resolveServerSettings(settings), cluster: answer.value.manifests }
   const connections = analyzer.questions.reach?.(policyObjects(answer.value), context, {
     ...resolveReachScope(settings.workload, context.cluster),
@@ -68,11 +68,11 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
  * A question that only chooses the cluster. The answer is the cluster itself. Two clusters count as the same if they
  * have the same policies, workloads and Services.
  */
-function createClusterQuery(analyzer: Analyzer, subjects: readonly Subject[]): SnapshotQuery<Cluster> {
+function createClusterQuery(analyzer: Analyzer, participants: readonly Participant[]): SnapshotQuery<Cluster> {
   const objectsIn = (cluster: Cluster) => cluster.memo(collectNetworkObjects)
   return {
     analyzer,
-    subjects,
+    participants,
     namespaces: [],
     ask: cluster => completedTask(cluster),
     isSame: (a, b) =>
@@ -131,7 +131,7 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
   }
 }
 
-function listScopeSubjects({ workload }: Pick<ReachOptions, 'workload'>): Subject[] {
+function listScopeParticipants({ workload }: Pick<ReachOptions, 'workload'>): Participant[] {
   if (workload === undefined) return []
   const { namespace, name } = parseScope(workload)
   return [{ type: 'pods', namespace, name }]

@@ -2,7 +2,7 @@
 
 import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
@@ -22,7 +22,7 @@ type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'conditions' | 'hasNoTarg
  */
 export function withoutVerdict(
   draft: ExplanationDraft,
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   { gaps }: Answered,
   snapshot: Snapshot,
 ): ExplanationDraft {
@@ -30,7 +30,7 @@ export function withoutVerdict(
   const reason = (): Reason => {
     const { suggestion } = draft.reason()
     return {
-      text: `These files have nothing about ${listOr(titlesOf(subjects))}`,
+      text: `These files have nothing about ${listOr(titlesOf(participants))}`,
       remarks: [...(suggestion ? [`Did you mean ${suggestion.names}?`] : []), ...unreadRemarks(gaps, snapshot)],
       suggestion,
     }
@@ -45,8 +45,8 @@ export function withoutVerdict(
   return { ...draft, ...common, outcome: { ...open, ...sides, byPolicies: [], defaultAllow: [], assumes: [] } }
 }
 
-function titlesOf(subjects: readonly Subject[]): string[] {
-  const titles = subjects.flatMap(({ type, namespace, name, labels = {} }) => {
+function titlesOf(participants: readonly Participant[]): string[] {
+  const titles = participants.flatMap(({ type, namespace, name, labels = {} }) => {
     const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`)
     const title = [namespace ?? [], name ?? `(${pairs.join(',')})`].flat().join('/')
     return type === 'namespace' ? [] : `${TITLES[type]}${title}`

@@ -1,7 +1,7 @@
 /** Names the targets in which the clusters of a question differ. */
 
-import type { Subject } from '../../analyzers/reads.ts'
-import { isNamedSubject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
+import { isNamedParticipant } from '../../analyzers/reads.ts'
 import { titleOfTarget } from '../../api/answer-notes.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
@@ -11,7 +11,7 @@ import { readObjectName } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Target } from '../target.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
-import { targetsContaining } from '../target-selection/subjects.ts'
+import { targetsContaining } from '../target-selection/participants.ts'
 import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
 
 const objectsByDocument = memoizeByObject(({ sources }: ChosenCluster) => groupBy(sources.keys(), ({ outer }) => outer))
@@ -69,7 +69,7 @@ export function groupValuesByTarget<T>(
   snapshot: Snapshot,
   asked: readonly ChosenCluster[],
   { byCluster, alternatives }: ComparedAnswer<T>,
-  { subjects, isSame, decidingObjects }: ClusterQuery<T> & { subjects: readonly Subject[] },
+  { participants, isSame, decidingObjects }: ClusterQuery<T> & { participants: readonly Participant[] },
 ): NamedValue<T>[] {
   if (alternatives.length === 0) return []
   const values: NamedValue<T>[] = []
@@ -80,7 +80,7 @@ export function groupValuesByTarget<T>(
   for (const [i, { value, conditions }] of byCluster.entries()) {
     const cluster = asked[i] as ChosenCluster
     const distinctive = cluster.targets.filter(target => occurrences.get(target)?.length !== asked.length)
-    const telling = findTellingTargets(distinctive, findSourcePaths(decidingObjects(value), cluster), subjects)
+    const telling = findTellingTargets(distinctive, findSourcePaths(decidingObjects(value), cluster), participants)
     const isDefinite = conditions.length === 0
     const same = values.find(known => known.isDefinite === isDefinite && isSame(known.value, value))
     const names = [...new Set([...(same?.names ?? []), ...telling.map(({ path }) => snapshot.nameOf(path))])]
@@ -98,11 +98,13 @@ export function groupValuesByTarget<T>(
 function findTellingTargets(
   distinctive: readonly Target[],
   decidingPaths: readonly string[],
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
 ): readonly Target[] {
   if (distinctive.length === 1) return distinctive
-  const withSubject = subjects.filter(isNamedSubject).flatMap(subject => targetsContaining(subject, distinctive))
-  return distinctive.filter(target => decidingPaths.includes(target.path) || withSubject.includes(target))
+  const withParticipant = participants
+    .filter(isNamedParticipant)
+    .flatMap(participant => targetsContaining(participant, distinctive))
+  return distinctive.filter(target => decidingPaths.includes(target.path) || withParticipant.includes(target))
 }
 
 /** Those without a name come last. */

@@ -17,7 +17,7 @@ import { type Snapshot, snapshotForTarget } from '../snapshot.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import { selectTargets, type TargetSelection } from '../target-selection/clusters.ts'
 import { listPolicyKinds } from '../target-selection/contents.ts'
-import { findPartsWithSubject } from '../target-selection/missing-account.ts'
+import { findPartsWithParticipant } from '../target-selection/missing-account.ts'
 import { createBindingTest } from '../target-selection/relevance.ts'
 import { groupValuesByTarget, type NamedValue } from './alternatives.ts'
 import { describeAuditMode } from './audit-mode.ts'
@@ -124,7 +124,9 @@ function describeAbsence<T>(
   { targets }: ChosenCluster,
   gaps: readonly Gap[],
 ): AnswerProvenance {
-  const parts = query.subjects.flatMap(subject => targets.flatMap(target => findPartsWithSubject(target, subject)))
+  const parts = query.participants.flatMap(participant =>
+    targets.flatMap(target => findPartsWithParticipant(target, participant)),
+  )
   const switchedOff = formatShortList([...new Set(parts.map(snapshot.nameOf))], unquoted)
   const notes = [
     ...(query.request ? [] : notesOnUnread(snapshot)),
@@ -152,7 +154,7 @@ function* describeProvenance<T>(
     deciding: query.decidingObjects((answer.byCluster[i] ?? answer).value),
     namespaces: options.namespace === undefined ? context.namespacesFor(cluster) : [],
   }))
-  const { targets, ...described } = yield* describeTargets(snapshot, clusters, query.subjects)
+  const { targets, ...described } = yield* describeTargets(snapshot, clusters, query.participants)
   const names = [...new Set([...targets, ...byName().flatMap(value => value.names)])].sort()
   // An answer to a request names the condition of a gap, so the cause is a note. A list names the cause itself.
   const causes = query.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
@@ -192,7 +194,7 @@ function* findRejected<T>(
     const { allowed, byPolicies = [] } = query.connectionOf?.(value) ?? {}
     const denying = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
     const isolates = (policy: KubernetesObject) => denying.some(decision => isNameOf(decision.policy, policy))
-    const bindsUser = query.isFinal?.(value) ? () => false : createBindingTest({ subjects: query.subjects })
+    const bindsUser = query.isFinal?.(value) ? () => false : createBindingTest({ participants: query.participants })
     const object = rejected.find(policy => isolates(policy) || (query.request && bindsUser(policy)))
     return object && { object, value, isSame: true }
   }

@@ -1,7 +1,7 @@
 /** What the steps of one answer have in common. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import type { ConnectionOutcome, ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -17,7 +17,7 @@ import { findTargetNamespaces } from './target-namespaces.ts'
 
 export interface SnapshotQuery<T> extends ClusterQuery<T> {
   analyzer: Analyzer
-  subjects: readonly Subject[]
+  participants: readonly Participant[]
   /** Those that the question names, the most likely one for the files first. */
   namespaces: readonly string[]
   /** Further objects cannot change this answer, as for a request that is granted. */
@@ -56,7 +56,9 @@ export function createQueryContext<T>(
   const admittedIn = (cluster: ChosenCluster) => admittedPolicies(cluster.read(), query.analyzer, server)
   const givenNamespace = options.namespace ?? (typeof target === 'object' ? target.namespace : undefined)
   const namespacesFor = (cluster: ChosenCluster) =>
-    givenNamespace === undefined ? findTargetNamespaces(cluster, query.subjects, query.namespaces) : [givenNamespace]
+    givenNamespace === undefined
+      ? findTargetNamespaces(cluster, query.participants, query.namespaces)
+      : [givenNamespace]
   const ask: QueryContext<T>['ask'] = function* (clusters, read = cluster => admittedIn(cluster).accepted) {
     const answers = yield* mapTask(clusters, function* (cluster) {
       yield

@@ -17,7 +17,7 @@ import { listPolicyKinds, READS } from '../target-selection/contents.ts'
 import { describeUnlisted, listUnlistedKinds } from '../unlisted.ts'
 import { findOriginObjects } from './alternatives.ts'
 import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
-import { findRelevantGaps, isNearSubjects, type QueryWithOutcome } from './relevant-gaps.ts'
+import { findRelevantGaps, isNearParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
 
 const listChangedObjects = memoizeByObject(({ sources }: ChosenCluster) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
@@ -26,28 +26,28 @@ const listChangedObjects = memoizeByObject(({ sources }: ChosenCluster) =>
 /** The objects with changes that only kustomize knows, as far as they can matter to the answers of an analyzer. */
 function findUncertainObjects(
   cluster: ChosenCluster,
-  { analyzer, subjects, request }: QueryWithOutcome,
+  { analyzer, participants, request }: QueryWithOutcome,
 ): KubernetesObject[] {
   if (listChangedObjects(cluster).length === 0) return []
   // The pods of a Service can have any name. If a workload has that of the Service, they are taken to be its pods.
-  const services = subjects.flatMap(({ type, name }) => {
+  const services = participants.flatMap(({ type, name }) => {
     const named =
       type === 'pods' ? [...cluster.sources.keys()].filter(object => readObjectName(object).name === name) : []
     return named.some(isWorkload) ? [] : named.filter(({ kind }) => kind === 'Service')
   })
-  const isSubject = (object: KubernetesObject) =>
-    subjects.length === 0 ||
-    subjects.some(({ name }) => name?.includes(readObjectName(object).name)) ||
+  const isParticipant = (object: KubernetesObject) =>
+    participants.length === 0 ||
+    participants.some(({ name }) => name?.includes(readObjectName(object).name)) ||
     (object.kind !== 'Service' &&
       services.some(service => readObjectName(service).namespace === readObjectName(object).namespace))
   const { kinds = [], isReadIfNamed } = READS[analyzer] ?? {}
   const isElsewhere = (object: KubernetesObject) =>
     object.kind === 'Namespace' &&
     request &&
-    subjects.every(({ namespace }) => namespace && namespace !== readObjectName(object).name)
+    participants.every(({ namespace }) => namespace && namespace !== readObjectName(object).name)
   return listChangedObjects(cluster).filter(
     object =>
-      (kinds.includes(object.kind ?? '') && !isElsewhere(object)) || (isReadIfNamed?.(object) && isSubject(object)),
+      (kinds.includes(object.kind ?? '') && !isElsewhere(object)) || (isReadIfNamed?.(object) && isParticipant(object)),
   )
 }
 
@@ -63,14 +63,14 @@ interface GapQuery<T>
 export function findGapConditions<T>(
   { clusters, isComplete }: Pick<TargetSelection, 'clusters' | 'isComplete'>,
   answer: ComparedAnswer<T>,
-  { analyzer, subjects, request, isFinal, connectionOf, decidingObjects }: GapQuery<T>,
+  { analyzer, participants, request, isFinal, connectionOf, decidingObjects }: GapQuery<T>,
 ): Condition[][] {
   return clusters.map((cluster, i) => {
     if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)' }]
     const { value, values } = answer.byCluster[i] ?? answer
     const connection = connectionOf?.(value)
-    const subjectsInCluster = subjects.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
-    const query = { analyzer: analyzer.id, subjects: subjectsInCluster, request, connection }
+    const participantsInCluster = participants.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
+    const query = { analyzer: analyzer.id, participants: participantsInCluster, request, connection }
     const uncertain = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, request))
     // Further objects cannot change a final answer, but a change of the objects that decide it can.
     if (isFinal?.(value)) return describeGap(uncertain.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
@@ -117,7 +117,7 @@ function describeUnknowns(
   const missingValues = new Set(targets.flatMap(target => listUnknownValues(target.gaps)))
   const relevantObjects = uncertain.filter(
     object =>
-      !missingValues.has(object.changedBy ?? '') || (gaps.length === 0 && isNearSubjects(object, targets, query)),
+      !missingValues.has(object.changedBy ?? '') || (gaps.length === 0 && isNearParticipants(object, targets, query)),
   )
   const needsDownload = gaps.some(canBeDownloaded)
   return describeGap(relevantObjects, summarizeGaps(gaps)).map(condition => ({

@@ -1,7 +1,7 @@
 /** Says which targets an answer is about, and what it takes for granted. */
 
-import type { Subject } from '../../analyzers/reads.ts'
-import { isNamedSubject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
+import { isNamedParticipant } from '../../analyzers/reads.ts'
 import type { AnswerProvenance } from '../../api/target.ts'
 import { findOtherToolByFileName } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
@@ -16,7 +16,7 @@ import type { Target } from '../target.ts'
 import { collectAssumptions } from '../target.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import { createRepetitionTest } from '../target-selection/conflicts.ts'
-import { findMatches, readDeclaredSubjects, targetsContaining } from '../target-selection/subjects.ts'
+import { findMatches, readDeclaredParticipants, targetsContaining } from '../target-selection/participants.ts'
 import { findOriginObjects, findSourcePaths } from './alternatives.ts'
 
 /** A cluster that was asked, and what of it the answer has used. */
@@ -34,15 +34,15 @@ interface ClusterUse {
 export function* describeTargets(
   snapshot: Snapshot,
   uses: readonly ClusterUse[],
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
 ): Task<Omit<AnswerProvenance, 'notes'>> {
   const { built, charts } = yield* snapshot.targets()
   const hasOnlyPlainFiles = charts.length === 0 && built.every(({ source }) => source === 'files')
   const isAsWritten = hasOnlyPlainFiles && uses.length === 1 && !uses.some(({ cluster }) => hasRepeatedObject(cluster))
-  const concerned = uses.flatMap(use => findConcernedTargets(use, subjects))
+  const concerned = uses.flatMap(use => findConcernedTargets(use, participants))
   const assumptions = [
-    ...uses.flatMap(use => listAssumptionsOfObjects(use, subjects)),
-    ...uses.flatMap(use => listClusterAssumptions(use, subjects, snapshot)),
+    ...uses.flatMap(use => listAssumptionsOfObjects(use, participants)),
+    ...uses.flatMap(use => listClusterAssumptions(use, participants, snapshot)),
   ]
   const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(findStoredCluster)) || {}
   const setValues = [...new Set(concerned.filter(isChart).flatMap(({ set }) => set))]
@@ -57,27 +57,27 @@ export function* describeTargets(
 const hasRepeatedObject = ({ targets }: ChosenCluster): boolean =>
   targets.length > 1 && targets.some(createRepetitionTest(targets))
 
-/** The targets that contain a subject or an object that decides. If there are none, the only one that is built. */
-function findConcernedTargets({ cluster, deciding }: ClusterUse, subjects: readonly Subject[]): Target[] {
+/** The targets that contain a participant or an object that decides. If there are none, the only one that is built. */
+function findConcernedTargets({ cluster, deciding }: ClusterUse, participants: readonly Participant[]): Target[] {
   const { targets } = cluster
   const paths = new Set(findSourcePaths(deciding, cluster))
-  const withSubject = subjects
-    .filter(subject => isNamedSubject(subject) || subject.type === 'pods')
-    .flatMap(subject => targetsContaining(subject, targets))
-  const concerned = targets.filter(target => paths.has(target.path) || withSubject.includes(target))
+  const withParticipant = participants
+    .filter(participant => isNamedParticipant(participant) || participant.type === 'pods')
+    .flatMap(participant => targetsContaining(participant, targets))
+  const concerned = targets.filter(target => paths.has(target.path) || withParticipant.includes(target))
   if (concerned.length > 0) return concerned
   const built = targets.filter(({ source }) => source !== 'files')
   return [built, targets].find(({ length }) => length === 1)?.slice() ?? []
 }
 
 /** The assumptions of the objects that decide, and of those that have what the question names. */
-function listAssumptionsOfObjects(use: ClusterUse, subjects: readonly Subject[]): string[] {
+function listAssumptionsOfObjects(use: ClusterUse, participants: readonly Participant[]): string[] {
   const deciding = new Set(findOriginObjects(use.deciding, use.cluster))
-  return findConcernedTargets(use, subjects).flatMap(target => {
-    const matches = new Set(subjects.flatMap(subject => findMatches(subject, target)))
-    const hasSubject = (object: KubernetesObject) =>
-      object.memo(readDeclaredSubjects).some(declared => matches.has(declared))
-    return collectAssumptions(target, object => deciding.has(object) || hasSubject(object))
+  return findConcernedTargets(use, participants).flatMap(target => {
+    const matches = new Set(participants.flatMap(participant => findMatches(participant, target)))
+    const hasParticipant = (object: KubernetesObject) =>
+      object.memo(readDeclaredParticipants).some(declared => matches.has(declared))
+    return collectAssumptions(target, object => deciding.has(object) || hasParticipant(object))
   })
 }
 
@@ -87,11 +87,13 @@ function listAssumptionsOfObjects(use: ClusterUse, subjects: readonly Subject[])
  */
 function listClusterAssumptions(
   { cluster, deciding, namespaces }: ClusterUse,
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   { nameOf }: Snapshot,
 ): string[] {
   const [namespace = FILES_NAMESPACE, ...others] = namespaces
-  const matches = subjects.flatMap(subject => cluster.targets.flatMap(target => findMatches(subject, target)))
+  const matches = participants.flatMap(participant =>
+    cluster.targets.flatMap(target => findMatches(participant, target)),
+  )
   const usesAssumedNamespace =
     matches.some(match => match.namespace === '' && ['account', 'pods'].includes(match.type)) ||
     findOriginObjects(deciding, cluster).some(dependsOnTargetNamespace)

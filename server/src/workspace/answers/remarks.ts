@@ -18,7 +18,7 @@ import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import { joinGroup, type TargetSelection } from '../target-selection/clusters.ts'
 import { ANYWHERE, listPolicyKinds } from '../target-selection/contents.ts'
 import type { LeftOut } from '../target-selection/left-out.ts'
-import { hasSubject, mayHaveSubject } from '../target-selection/query.ts'
+import { hasParticipant, mayHaveParticipant } from '../target-selection/query.ts'
 import { listChartsWithCutSearch } from '../target-selection/releases.ts'
 import type { ComparedAnswer } from './compare.ts'
 import type { QueryContext } from './context.ts'
@@ -40,11 +40,11 @@ export function* describeSwitches<T>(
   { snapshot, query, ask }: QueryContext<T>,
   { shown, answer }: Outcome<T>,
 ): Task<SwitchRemark[]> {
-  const { wordFor, analyzer, subjects } = query
+  const { wordFor, analyzer, participants } = query
   if (!wordFor || answer.conditions.length > 0 || query.isFinal?.(answer.value)) return []
   // An end that nothing has leaves the answer open, and the values may only have switched it off.
-  const lacksEnd = subjects.some(
-    end => end.type === 'pods' && end.name && !shown.targets.some(target => hasSubject(target, end)),
+  const lacksEnd = participants.some(
+    end => end.type === 'pods' && end.name && !shown.targets.some(target => hasParticipant(target, end)),
   )
   const needsEnd = lacksEnd && wordFor(answer.value) === 'depends'
   const kinds = [...listPolicyKinds(analyzer.id), ...(needsEnd ? WORKLOAD_KINDS : [])]
@@ -78,17 +78,18 @@ export function describeRejectedBuilds<T>({ snapshot, query }: QueryContext<T>, 
   return [...new Set(notes)]
 }
 
-/** Says so if the search for the values that switch a missing subject on has used up its budget. */
+/** Says so if the search for the values that switch a missing participant on has used up its budget. */
 export function* describeCutSearches<T>(
-  { snapshot, query: { subjects } }: QueryContext<T>,
+  { snapshot, query: { participants } }: QueryContext<T>,
   { targets }: ChosenCluster,
   options: ExplainOptions,
 ): Task<string[]> {
-  const missing = subjects.filter(
-    subject => !targets.some(target => hasSubject(target, subject) || mayHaveSubject(target, subject)),
+  const missing = participants.filter(
+    participant =>
+      !targets.some(target => hasParticipant(target, participant) || mayHaveParticipant(target, participant)),
   )
   const { charts } = yield* snapshot.targets()
-  const cut = yield* listChartsWithCutSearch(charts, missing, subjects, toReleaseOptions(options))
+  const cut = yield* listChartsWithCutSearch(charts, missing, participants, toReleaseOptions(options))
   return cut.map(({ chart }) => formatCutSearch(chart))
 }
 

@@ -1,13 +1,13 @@
 /** Objects without a namespace get the one that their files are applied to. A question can tell it. */
 
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { isChart } from '../charts/chart-target.ts'
 import type { Cluster } from '../cluster.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
-import { findMatches, listSubjects } from '../target-selection/subjects.ts'
+import { findMatches, listParticipants } from '../target-selection/participants.ts'
 
 /**
  * The namespaces that the files can be applied to, the most likely first. If the question tells one, it is the only one.
@@ -15,20 +15,22 @@ import { findMatches, listSubjects } from '../target-selection/subjects.ts'
  */
 export function findTargetNamespaces(
   chosen: ChosenCluster,
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   named: readonly string[],
 ): string[] {
   const cluster = chosen.read()
   const chart = chosen.targets.find(isChart)
   if (!hasObjectWithoutNamespace(cluster)) return [chart?.namespace ?? FILES_NAMESPACE]
-  const told = subjects.flatMap(subject => {
-    const ofMatches = chosen.targets.flatMap(target => findMatches(subject, target)).map(({ namespace }) => namespace)
-    if (subject.namespace) return ofMatches.includes('') ? subject.namespace : []
-    return subject.type === 'pods' && new Set(ofMatches).size === 1 && ofMatches[0] !== '' ? ofMatches : []
+  const told = participants.flatMap(participant => {
+    const ofMatches = chosen.targets
+      .flatMap(target => findMatches(participant, target))
+      .map(({ namespace }) => namespace)
+    if (participant.namespace) return ofMatches.includes('') ? participant.namespace : []
+    return participant.type === 'pods' && new Set(ofMatches).size === 1 && ofMatches[0] !== '' ? ofMatches : []
   })
   if (told.length > 0) return [...new Set(told)]
   // An end without a namespace can be in any that the policies name.
-  const isOpen = subjects.some(({ type, namespace }) => type === 'pods' && namespace === undefined)
+  const isOpen = participants.some(({ type, namespace }) => type === 'pods' && namespace === undefined)
   const ofPolicies = isOpen ? cluster.policies.map(({ object }) => readObjectName(object).namespace) : []
   // Every cluster has kube-system, so a query says nothing about these files by naming it for only one of its ends.
   const isAboutKubeSystem = !isOpen && named.every(name => name === 'kube-system')
@@ -47,5 +49,5 @@ const isOpenCluster = ({ policies, manifests }: Cluster): boolean =>
 export const listRequestNamespaces = (request: Request): string[] =>
   [
     'verb' in request ? request.namespace : undefined,
-    ...listSubjects(request).map(subject => subject.namespace),
+    ...listParticipants(request).map(participant => participant.namespace),
   ].flatMap(name => name || [])

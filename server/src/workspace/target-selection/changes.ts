@@ -1,4 +1,4 @@
-/** A diff has no subject. Its question is the changed objects, and an object is relevant if one answer reads it together with them. */
+/** A diff has no participant. Its question is the changed objects, and an object is relevant if one answer reads it together with them. */
 
 import { namesLabels } from '../../analyzers/network-policy/reads.ts'
 import { createRoleTest, ROLES_AND_BINDINGS, readRoleName } from '../../analyzers/rbac/reads.ts'
@@ -14,9 +14,9 @@ import { readObjectName } from '../kustomize/resource.ts'
 import type { Target } from '../target.ts'
 import type { ReadTest } from './conflicts.ts'
 import { appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
+import { isBindingObject } from './participants.ts'
 import { canSelectEnd } from './policies.ts'
 import { listAggregatedRoles } from './relevance.ts'
-import { isBindingObject } from './subjects.ts'
 
 export interface DeployedObject {
   object: KubernetesObject

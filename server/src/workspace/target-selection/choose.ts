@@ -5,9 +5,9 @@ import { isChart } from '../charts/chart-target.ts'
 import { isSwitchedOn, type Target } from '../target.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace, isKindRead } from './contents.ts'
 import type { ListedTargets } from './list.ts'
+import { listParticipants } from './participants.ts'
 import { canSelectEnd, describeEnd, isInNamespace, listNetworkPolicies } from './policies.ts'
-import { hasAnySubject, isAboutEverything, mayHaveSubject, type Query } from './query.ts'
-import { listSubjects } from './subjects.ts'
+import { hasAnyParticipant, isAboutEverything, mayHaveParticipant, type Query } from './query.ts'
 
 /**
  * Returns the targets that the user has selected, or else those that have what the question names, or else those with
@@ -17,7 +17,9 @@ export function chooseTargets(listed: ListedTargets, query: Query): readonly Tar
   if (listed.selected.length > 0) return listed.selected
   const targets = listed.targets.filter(isSwitchedOn)
   const having = targets.filter(
-    target => hasAnySubject(target, query) || query.subjects.some(subject => mayHaveSubject(target, subject)),
+    target =>
+      hasAnyParticipant(target, query) ||
+      query.participants.some(participant => mayHaveParticipant(target, participant)),
   )
   if (having.length > 0) return having
   const isOpen = ({ files }: Target) => files.has(listed.openFile ?? '')
@@ -34,18 +36,18 @@ function isOnlyInOtherNamespaces(target: Target, { request }: Query): boolean {
   if (!request || !('verb' in request) || !request.namespace) return false
   // A gap can contain a binding for any namespace, and a chart can be installed into any.
   if (target.gaps.length > 0 || isChart(target)) return false
-  const places = listSubjects(request).map(({ namespace }) => namespace)
+  const places = listParticipants(request).map(({ namespace }) => namespace)
   return appliedObjects(target)
     .filter(({ kind = '' }) => ROLES_AND_BINDINGS.includes(kind))
     .every(object => ![ANYWHERE, request.namespace, ...places].includes(findDeployedNamespace(object, target)))
 }
 
 function canDecide(target: Target, query: Query): boolean {
-  const { analyzer, subjects } = query
+  const { analyzer, participants } = query
   if (isAboutEverything(query))
     return target.gaps.length > 0 || appliedObjects(target).some(object => isKindRead(analyzer, object))
-  if (analyzer === 'rbac') return subjects.some(({ namespace }) => hasRbacIn(namespace, target))
-  const ends = subjects.map(subject => describeEnd(subject, []))
+  if (analyzer === 'rbac') return participants.some(({ namespace }) => hasRbacIn(namespace, target))
+  const ends = participants.map(participant => describeEnd(participant, []))
   return listNetworkPolicies(target).some(policy =>
     ends.some(end => canSelectEnd(policy, end, target) || isInNamespace(policy, end.namespaces, target)),
   )

@@ -19,8 +19,8 @@
  * For `list secrets --as blog/web`, nothing is chosen, and there is no verdict. README.md lists where the steps guess.
  */
 
-import type { Subject } from '../../analyzers/reads.ts'
-import { isNamedSubject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
+import { isNamedParticipant } from '../../analyzers/reads.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Task } from '../../base/task.ts'
 import type { Snapshot } from '../snapshot.ts'
@@ -31,7 +31,7 @@ import type { TargetGroup } from './conflicts.ts'
 import { groupTargets } from './group.ts'
 import { findFallbackGroups, findLeftOut, type LeftOut } from './left-out.ts'
 import { type ListedTargets, listTargetsFor } from './list.ts'
-import { bindsAccount, hasSubject, mayHaveSubject, type Query, withAddressesResolved } from './query.ts'
+import { bindsAccount, hasParticipant, mayHaveParticipant, type Query, withAddressesResolved } from './query.ts'
 import { rankTargets, without } from './rank.ts'
 
 /** The clusters to ask. They are alternatives. */
@@ -92,9 +92,9 @@ function* listWithOpenFile(snapshot: Snapshot, query: Query, options: ExplainOpt
   const listed = yield* listTargetsFor(snapshot, query, options)
   const { openFile } = listed
   const isPasted = query.request && 'wasDenied' in query.request && query.request.wasDenied
-  const account = query.subjects.find(({ type }) => type === 'account')
+  const account = query.participants.find(({ type }) => type === 'account')
   if (openFile === undefined || !isPasted || !account) return listed
-  const hasAccount = (target: Target) => hasSubject(target, account)
+  const hasAccount = (target: Target) => hasParticipant(target, account)
   if (listed.targets.some(target => target.files.has(openFile) && hasAccount(target))) return listed
   const withoutOpenFile = yield* listTargetsFor(snapshot, query, { ...options, openFile: undefined })
   return withoutOpenFile.targets.some(hasAccount) ? withoutOpenFile : listed
@@ -113,18 +113,19 @@ export const joinGroup = (snapshot: Snapshot, group: TargetGroup): ChosenCluster
  * is meant, and not one that lacks an end. Of those that have as many, the ones whose gaps may have the most stay.
  */
 function findGroupsToCompare(groups: readonly TargetGroup[], query: Query): TargetGroup[] {
-  const subjects = query.subjects.filter(isNamedSubject)
-  const countSubjects = (group: TargetGroup, has: SubjectTest) =>
-    subjects.filter(subject => group.some(target => has(target, subject))).length
-  const keepMost = (candidates: readonly TargetGroup[], has: SubjectTest) => {
-    const counts = candidates.map(group => countSubjects(group, has))
+  const participants = query.participants.filter(isNamedParticipant)
+  const countParticipants = (group: TargetGroup, has: ParticipantTest) =>
+    participants.filter(participant => group.some(target => has(target, participant))).length
+  const keepMost = (candidates: readonly TargetGroup[], has: ParticipantTest) => {
+    const counts = candidates.map(group => countParticipants(group, has))
     const most = Math.max(...counts)
     return candidates.filter((_, i) => counts[i] === most)
   }
-  const canHave: SubjectTest = (target, subject) => hasSubject(target, subject) || mayHaveSubject(target, subject)
-  const best = keepMost(keepMost(groups, hasSubject), canHave)
+  const canHave: ParticipantTest = (target, participant) =>
+    hasParticipant(target, participant) || mayHaveParticipant(target, participant)
+  const best = keepMost(keepMost(groups, hasParticipant), canHave)
   // One that lacks the binding is still asked, because that can be the fault. But it is not shown or edited first.
-  return best.sort((a, b) => countSubjects(b, bindsAccount) - countSubjects(a, bindsAccount))
+  return best.sort((a, b) => countParticipants(b, bindsAccount) - countParticipants(a, bindsAccount))
 }
 
-type SubjectTest = (target: Target, subject: Subject) => boolean
+type ParticipantTest = (target: Target, participant: Participant) => boolean

@@ -1,14 +1,14 @@
 /** A part of step 1: a test overlay that moves everything to another namespace must not hide the kustomization that it includes. */
 
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isKustomization, type Kustomization, resolvePath } from '../kustomize/kustomization.ts'
 import { listInputPaths, type Project } from '../project.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
+import { type DeclaredParticipant, findMatches, listDeclaredParticipants } from './participants.ts'
 import { isProgram, type Query } from './query.ts'
-import { type DeclaredSubject, findMatches, listDeclaredSubjects } from './subjects.ts'
 
 /**
  * Lists an included kustomization if it defines the query's service account or workload in the query's namespace, and no
@@ -17,35 +17,40 @@ import { type DeclaredSubject, findMatches, listDeclaredSubjects } from './subje
 export function* withIncludedKustomizations(
   snapshot: Snapshot,
   built: readonly Target[],
-  { subjects }: Query,
+  { participants }: Query,
 ): Task<readonly Target[]> {
   let listed = built
-  for (const subject of subjects.filter(subject => isProgram(subject) && subject.namespace)) {
-    const uncovered = yield* findHiddenKustomizations(snapshot, listed, subject)
+  for (const participant of participants.filter(participant => isProgram(participant) && participant.namespace)) {
+    const uncovered = yield* findHiddenKustomizations(snapshot, listed, participant)
     const isReplaced = (target: Target) => uncovered.some(inner => includes(target, inner))
     if (uncovered.length > 0) listed = [...listed.filter(target => !isReplaced(target)), ...uncovered]
   }
   return listed
 }
 
-/** The outermost included kustomizations that define a subject which the targets around them have moved away. */
-function* findHiddenKustomizations(snapshot: Snapshot, built: readonly Target[], subject: Subject): Task<Target[]> {
+/** The outermost included kustomizations that define a participant which the targets around them have moved away. */
+function* findHiddenKustomizations(
+  snapshot: Snapshot,
+  built: readonly Target[],
+  participant: Participant,
+): Task<Target[]> {
   const project = snapshot.project()
-  const isInNamespace = ({ namespace, isBound, selector }: DeclaredSubject) =>
-    namespace === subject.namespace && !isBound && !selector
+  const isInNamespace = ({ namespace, isBound, selector }: DeclaredParticipant) =>
+    namespace === participant.namespace && !isBound && !selector
   const enabled = built.filter(isSwitchedOn)
-  const keeping = enabled.filter(target => isEntryPoint(target) || listDeclaredSubjects(target).some(isInNamespace))
+  const keeping = enabled.filter(target => isEntryPoint(target) || listDeclaredParticipants(target).some(isInNamespace))
   const overlays = enabled.filter(target => target.source === 'kustomization' && !keeping.includes(target))
   const paths = new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))
   const candidates = [...paths]
     .filter(path => !keeping.some(({ files }) => files.has(path)))
     .flatMap(path => project.kustomizationAt(resolvePath(path, '..')) ?? [])
     .filter(
-      inner => project.isTaken(inner.folder) && !inner.isComponent && mayWrite(inner, subject.namespace ?? '', project),
+      inner =>
+        project.isTaken(inner.folder) && !inner.isComponent && mayWrite(inner, participant.namespace ?? '', project),
     )
   const { buildIncluded } = yield* snapshot.targets()
   const defining = (yield* mapTask(candidates, buildIncluded)).filter(inner =>
-    findMatches(subject, inner).some(isInNamespace),
+    findMatches(participant, inner).some(isInNamespace),
   )
   return defining.filter(inner => !defining.some(outer => outer !== inner && includes(outer, inner)))
 }

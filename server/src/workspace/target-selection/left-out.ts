@@ -10,14 +10,14 @@ import { isEntryPoint, type Target } from '../target.ts'
 import { createDefinitionLister, createRepetitionTest, type TargetGroup } from './conflicts.ts'
 import { listPolicyKinds } from './contents.ts'
 import { groupTargets } from './group.ts'
-import { bindsAccount, hasAnySubject, hasSubject, mayHaveSubject, type Query } from './query.ts'
+import { listDeclaredParticipants } from './participants.ts'
+import { bindsAccount, hasAnyParticipant, hasParticipant, mayHaveParticipant, type Query } from './query.ts'
 import type { Ranking } from './rank.ts'
 import { createReadTest, createRelevanceTest, readsAllObjects } from './relevance.ts'
-import { listDeclaredSubjects } from './subjects.ts'
 
 export interface LeftOut {
   target: Target
-  /** It has a subject and conflicts with the cluster that was asked, so it can only be applied in its place. */
+  /** It has a participant and conflicts with the cluster that was asked, so it can only be applied in its place. */
   isCopy: boolean
   /** The targets of the cluster in which it is applied. */
   group(): Task<TargetGroup>
@@ -40,27 +40,27 @@ export function findLeftOut(search: LeftOutSearch): LeftOut[] {
   const isRelevant = createRelevanceTest(query, isRead)
   const hasConflict = createRepetitionTest(shown, createDefinitionLister(isRead))
   const repeatsAnyObject = createRepetitionTest(shown)
-  const mayHaveAny = (target: Target) => query.subjects.some(subject => mayHaveSubject(target, subject))
+  const mayHaveAny = (target: Target) => query.participants.some(participant => mayHaveParticipant(target, participant))
   return unasked
     .filter(target => isRelevant(target) || (isEntryPoint(target) && mayHaveAny(target)))
     .map(target => {
-      const hasAny = hasAnySubject(target, query)
+      const hasAny = hasAnyParticipant(target, query)
       const isCopy = hasAny && repeatsAnyObject(target)
       // The same program in another namespace has roles of the same names, but nobody means to replace them.
-      const isOtherInstallation = !hasAny && hasConflict(target) && hasOwnSubjects(target)
+      const isOtherInstallation = !hasAny && hasConflict(target) && hasOwnParticipants(target)
       const joined = isOtherInstallation ? [...shown, target] : [target, ...shown]
       return {
         target,
         isCopy,
         *group() {
           const alone = isCopy ? yield* groupAlone(target, search) : undefined
-          return alone && hasSameSubjects(alone, shown, query) ? alone : joined
+          return alone && hasSameParticipants(alone, shown, query) ? alone : joined
         },
       }
     })
 }
 
-const hasOwnSubjects = (target: Target): boolean => listDeclaredSubjects(target).length > 0
+const hasOwnParticipants = (target: Target): boolean => listDeclaredParticipants(target).length > 0
 
 /** The cluster that would be asked if this target had won. */
 function* groupAlone(target: Target, { ranking, query }: LeftOutSearch): Task<TargetGroup> {
@@ -68,10 +68,10 @@ function* groupAlone(target: Target, { ranking, query }: LeftOutSearch): Task<Ta
   return (yield* groupTargets(asWinner, query)).groups[0] ?? [target]
 }
 
-/** Whether `group` passes the test for each subject for which `shown` does. */
-function hasSameSubjects(group: TargetGroup, shown: TargetGroup, query: Query, has = hasSubject): boolean {
-  return query.subjects.every(
-    subject => group.some(target => has(target, subject)) || !shown.some(target => has(target, subject)),
+/** Whether `group` passes the test for each participant for which `shown` does. */
+function hasSameParticipants(group: TargetGroup, shown: TargetGroup, query: Query, has = hasParticipant): boolean {
+  return query.participants.every(
+    participant => group.some(target => has(target, participant)) || !shown.some(target => has(target, participant)),
   )
 }
 
@@ -89,5 +89,5 @@ export function* findFallbackGroups(search: LeftOutSearch): Task<TargetGroup[]> 
     .filter(({ target }) => !target.gaps.some(({ scope }) => canScopeHold(scope, { kinds })))
     .slice(0, INPUT_LIMITS.alternatives)
   const groups = yield* mapTask(candidates, ({ group }) => group())
-  return groups.filter(group => hasSameSubjects(group, shown, query, bindsAccount))
+  return groups.filter(group => hasSameParticipants(group, shown, query, bindsAccount))
 }

@@ -10,9 +10,9 @@ import type { Target } from '../target.ts'
 import { isSwitchedOn } from '../target.ts'
 import { withIncludedKustomizations } from './included.ts'
 import { withMissingAccount } from './missing-account.ts'
+import { preloadObjects } from './participants.ts'
 import type { Query } from './query.ts'
 import { renderChartsFor } from './rendered-charts.ts'
-import { preloadObjects } from './subjects.ts'
 
 export interface ListedTargets {
   /** All that are built, and a release of each chart that can matter to the question. */

@@ -1,6 +1,6 @@
 /** A part of step 1: where to look for an account that no target has, or may have. */
 
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
 import { inTargetNamespace } from '../../objects/applied-to.ts'
@@ -8,9 +8,9 @@ import type { InstallableChart, ReleaseOptions } from '../charts/chart-target.ts
 import { replaceSubjectAccounts } from '../kustomize/names.ts'
 import { type Resource, readObjectName, withRoot } from '../kustomize/resource.ts'
 import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
-import { hasSubject, mayHaveSubject, type Query } from './query.ts'
+import { findMatches, findMatchesInAnyNamespace } from './participants.ts'
+import { hasParticipant, mayHaveParticipant, type Query } from './query.ts'
 import { chooseReleases } from './releases.ts'
-import { findMatches, findMatchesInAnyNamespace } from './subjects.ts'
 
 export interface AccountSearch {
   targets: readonly Target[]
@@ -27,10 +27,10 @@ export interface AccountSearch {
 export function* withMissingAccount(query: Query, search: AccountSearch): Task<readonly Target[]> {
   const { targets, includedCharts, releaseOptions, nameOf } = search
   // Every namespace has the account "default".
-  const account = query.subjects.find(({ type, name }) => type === 'account' && name !== 'default')
+  const account = query.participants.find(({ type, name }) => type === 'account' && name !== 'default')
   if (!account) return targets
-  const hasAccount = (target: Target) => hasSubject(target, account)
-  const canHaveAccount = (target: Target) => hasAccount(target) || mayHaveSubject(target, account)
+  const hasAccount = (target: Target) => hasParticipant(target, account)
+  const canHaveAccount = (target: Target) => hasAccount(target) || mayHaveParticipant(target, account)
   const having = targets.filter(isSwitchedOn).filter(canHaveAccount)
   if (having.length > 0) return withoutBundles(targets, having, account)
   const replaceIfFound = (change: (target: Target) => Target) =>
@@ -40,7 +40,9 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
   if (switchedOn.some(hasAccount)) return switchedOn
   // With a free release name, any chart would fit any account.
   const namedCharts = includedCharts.filter(({ chart }) => account.name?.includes(chart.name))
-  const releases = (yield* chooseReleases(namedCharts, query.subjects, releaseOptions, () => false)).filter(hasAccount)
+  const releases = (yield* chooseReleases(namedCharts, query.participants, releaseOptions, () => false)).filter(
+    hasAccount,
+  )
   if (releases.length > 0) return [...targets, ...releases]
   const wasDenied = query.request && 'wasDenied' in query.request && query.request.wasDenied
   return wasDenied ? replaceIfFound(target => moveToAccount(target, account)) : targets
@@ -50,7 +52,11 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
  * OLM installs an operator into any namespace, and its bundle is not evaluated. So if only bundles have the account, they are
  * replaced by the operator's own kustomizations, moved into the account's namespace.
  */
-function withoutBundles(targets: readonly Target[], having: readonly Target[], account: Subject): readonly Target[] {
+function withoutBundles(
+  targets: readonly Target[],
+  having: readonly Target[],
+  account: Participant,
+): readonly Target[] {
   const hasOwnAccount = (target: Target) => findMatches(account, target).some(({ isOfBundle }) => !isOfBundle)
   const isBundle = (target: Target) => findMatches(account, target).length > 0 && !hasOwnAccount(target)
   if (!having.every(isBundle)) return targets
@@ -59,28 +65,28 @@ function withoutBundles(targets: readonly Target[], having: readonly Target[], a
 }
 
 /** Switches on an unused application, or the optional parts that have the account. */
-function switchOnAccount(target: Target, account: Subject, nameOf: AccountSearch['nameOf']): Target {
-  if (hasSubject(target, account)) {
+function switchOnAccount(target: Target, account: Participant, nameOf: AccountSearch['nameOf']): Target {
+  if (hasParticipant(target, account)) {
     const assumptions = [...target.assumptions, `${nameOf(target.path)} is applied`]
     return { ...target, isSwitchedOff: false, assumptions }
   }
   // What a cluster of Flux or Argo CD has in a comment does not run there.
-  const parts = isEntryPoint(target) ? [] : findPartsWithSubject(target, account)
+  const parts = isEntryPoint(target) ? [] : findPartsWithParticipant(target, account)
   if (parts.length === 0) return target
   return { ...target, isSwitchedOff: false, openParts: [...(target.openParts ?? []), ...parts] }
 }
 
-/** The optional parts of a target that have a subject. */
-export function findPartsWithSubject(target: Target, subject: Subject): string[] {
+/** The optional parts of a target that have a participant. */
+export function findPartsWithParticipant(target: Target, participant: Participant): string[] {
   const resourcesByPart = groupBy(target.resources, ({ optional }) => optional)
   return [...resourcesByPart].flatMap(([part, resources]) => {
     if (part === undefined) return []
-    return hasSubject({ ...target, resources, embedded: [], openParts: [part] }, subject) ? part : []
+    return hasParticipant({ ...target, resources, embedded: [], openParts: [part] }, participant) ? part : []
   })
 }
 
 /** A kustomization that defines the account in one other namespace, as it is with the account's namespace in its place. */
-function moveToAccount(target: Target, account: Subject): Target {
+function moveToAccount(target: Target, account: Participant): Target {
   if (target.source !== 'kustomization' || !account.namespace) return target
   const definitions = findMatchesInAnyNamespace(account, target).filter(
     ({ isBound, isOfBundle }) => !isBound && !isOfBundle,

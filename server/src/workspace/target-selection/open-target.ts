@@ -10,8 +10,8 @@ import type { Snapshot } from '../snapshot.ts'
 import type { Target } from '../target.ts'
 import { joinTargets } from './chosen-cluster.ts'
 import { selectTargets, type TargetSelection } from './clusters.ts'
+import { readDeclaredParticipants } from './participants.ts'
 import type { Query } from './query.ts'
-import { readDeclaredSubjects } from './subjects.ts'
 
 export interface OpenTarget {
   snapshot: Snapshot
@@ -22,7 +22,7 @@ export interface OpenTarget {
   cluster(): Cluster
 }
 
-const EVERYTHING: Query = { subjects: [] }
+const EVERYTHING: Query = { participants: [] }
 
 /** Renders only the charts that are selected or open, because a repository can have a hundred. */
 export function* openTarget(snapshot: Snapshot, options: ExplainOptions): Task<OpenTarget> {
@@ -32,7 +32,7 @@ export function* openTarget(snapshot: Snapshot, options: ExplainOptions): Task<O
 /** The same for names to suggest. If only charts have any, as for a question in an audit policy, they are all rendered. */
 export function* targetWithNames(snapshot: Snapshot, options: ExplainOptions): Task<OpenTarget> {
   const open = yield* openTarget(snapshot, options)
-  if (open.objects().some(object => object.rendered || object.memo(readDeclaredSubjects).length > 0)) return open
+  if (open.objects().some(object => object.rendered || object.memo(readDeclaredParticipants).length > 0)) return open
   const selection = yield* selectTargets(snapshot, EVERYTHING, { ...options, openFile: undefined })
   return { ...toOpenTarget(snapshot, selection, options), chosen: open.chosen }
 }

@@ -1,7 +1,7 @@
 /** Which network policies of a target can select an end of a connection. */
 
 import { canSelectLabels, requiresLabel } from '../../analyzers/network-policy/reads.ts'
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
@@ -11,7 +11,7 @@ import { isChart } from '../charts/chart-target.ts'
 import { getClusterPart } from '../cluster.ts'
 import type { Target } from '../target.ts'
 import { ANYWHERE, appliedObjects, canBeSameNamespace, findDeployedNamespace } from './contents.ts'
-import { type DeclaredSubject, findMatches, listDeclaredSubjects } from './subjects.ts'
+import { type DeclaredParticipant, findMatches, listDeclaredParticipants } from './participants.ts'
 
 /** What is known about the pods at one end. */
 export interface EndPods {
@@ -27,26 +27,30 @@ export interface EndPods {
  * Collects the namespaces and labels that one end of a connection can have. A Service is represented by the pods that
  * it selects.
  */
-export function describeEnd(subject: Subject, targets: readonly Target[]): EndPods {
-  const containing = targets.filter(target => findMatches(subject, target).length > 0)
-  const matches = containing.flatMap(target => findMatches(subject, target))
-  const namespaces = subject.namespace === undefined ? matches.map(({ namespace }) => namespace) : [subject.namespace]
+export function describeEnd(participant: Participant, targets: readonly Target[]): EndPods {
+  const containing = targets.filter(target => findMatches(participant, target).length > 0)
+  const matches = containing.flatMap(target => findMatches(participant, target))
+  const namespaces =
+    participant.namespace === undefined ? matches.map(({ namespace }) => namespace) : [participant.namespace]
   const workloads = matches.some(({ labels }) => labels)
     ? matches
     : matches.flatMap(service => podsOfService(service, targets))
   return {
     namespaces: namespaces.length > 0 ? namespaces : [ANYWHERE],
-    labels: subject.labels
-      ? [new Map(Object.entries(subject.labels))]
+    labels: participant.labels
+      ? [new Map(Object.entries(participant.labels))]
       : workloads.flatMap(({ labels }) => (labels ? [labels] : [])),
     targets: containing,
   }
 }
 
-export function podsOfService({ selector, namespace }: DeclaredSubject, targets: readonly Target[]): DeclaredSubject[] {
+export function podsOfService(
+  { selector, namespace }: DeclaredParticipant,
+  targets: readonly Target[],
+): DeclaredParticipant[] {
   if (!selector || selector.size === 0) return []
   return targets
-    .flatMap(listDeclaredSubjects)
+    .flatMap(listDeclaredParticipants)
     .filter(
       pods =>
         canBeSameNamespace(pods.namespace, namespace) &&

@@ -1,8 +1,8 @@
 /** What a question names, and which targets have it. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
-import type { Subject } from '../../analyzers/reads.ts'
-import { isNamedSubject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
+import { isNamedParticipant } from '../../analyzers/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
 import { formatIp, parseIp } from '../../kubernetes/ip.ts'
@@ -12,13 +12,13 @@ import { getClusterPart } from '../cluster.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { Target } from '../target.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
+import { findMatches } from './participants.ts'
 import { canSelectEnd, describeEnd, listNetworkPolicies } from './policies.ts'
-import { findMatches } from './subjects.ts'
 
 export interface Query {
   /** Absent if all objects are of interest. */
   analyzer?: AnalyzerId
-  subjects: readonly Subject[]
+  participants: readonly Participant[]
   /** Absent for a list. */
   request?: Request | undefined
   /** Of the charts, only those that are selected or open are listed. */
@@ -26,41 +26,45 @@ export interface Query {
 }
 
 /** Nothing tells where the answer is for a person, a mount, or a list that names no account or workload. */
-export const isAboutEverything = ({ analyzer, subjects, request }: Query): boolean =>
+export const isAboutEverything = ({ analyzer, participants, request }: Query): boolean =>
   analyzer === 'csi-driver' ||
-  !subjects.some(subject => isProgram(subject) && (request !== undefined || isNamedSubject(subject)))
+  !participants.some(
+    participant => isProgram(participant) && (request !== undefined || isNamedParticipant(participant)),
+  )
 
 /** A service account or pods. Their names and namespaces come from manifests, unlike those of people. */
-export const isProgram = ({ type }: Subject): boolean => type === 'account' || type === 'pods'
+export const isProgram = ({ type }: Participant): boolean => type === 'account' || type === 'pods'
 
-export const hasAnySubject = (target: Target, { subjects }: Query): boolean =>
-  subjects.some(subject => hasSubject(target, subject))
+export const hasAnyParticipant = (target: Target, { participants }: Query): boolean =>
+  participants.some(participant => hasParticipant(target, participant))
 
-export const hasSubject = (target: Target, subject: Subject): boolean =>
-  findMatches(subject, target).length > 0 || (isChart(target) && isSelectedByLabels(subject, target))
+export const hasParticipant = (target: Target, participant: Participant): boolean =>
+  findMatches(participant, target).length > 0 || (isChart(target) && isSelectedByLabels(participant, target))
 
 /** Whether a binding of the target names this account. */
-export function bindsAccount(target: Target, subject: Subject): boolean {
-  return subject.type === 'account' && findMatches(subject, target).some(({ isBound }) => isBound)
+export function bindsAccount(target: Target, participant: Participant): boolean {
+  return participant.type === 'account' && findMatches(participant, target).some(({ isBound }) => isBound)
 }
 
-/** Whether the files say that the subject is in its namespace. The namespace of a release is only assumed. */
-export const hasInWrittenNamespace = (target: Target, subject: Subject): boolean =>
-  findMatches(subject, target).some(({ namespace }) => namespace !== ANYWHERE && !isAssumedNamespace(namespace, target))
+/** Whether the files say that the participant is in its namespace. The namespace of a release is only assumed. */
+export const hasInWrittenNamespace = (target: Target, participant: Participant): boolean =>
+  findMatches(participant, target).some(
+    ({ namespace }) => namespace !== ANYWHERE && !isAssumedNamespace(namespace, target),
+  )
 
 /** Pods that a controller starts are in no template. If a policy of a chart selects their labels, they belong to that chart. */
-export function isSelectedByLabels(subject: Subject, chart: ChartTarget): boolean {
-  if (subject.type !== 'pods' || subject.labels === undefined) return false
-  const end = describeEnd(subject, [])
+export function isSelectedByLabels(participant: Participant, chart: ChartTarget): boolean {
+  if (participant.type !== 'pods' || participant.labels === undefined) return false
+  const end = describeEnd(participant, [])
   return listNetworkPolicies(chart).some(
     policy => findDeployedNamespace(policy, chart) === ANYWHERE && canSelectEnd(policy, end, chart),
   )
 }
 
 /** Whether a gap, such as a remote chart, installs into the namespace of an account or an end. */
-export function mayHaveSubject({ gaps }: Target, subject: Subject): boolean {
-  const { type, namespace } = subject
-  if (!isProgram(subject) || namespace === undefined) return false
+export function mayHaveParticipant({ gaps }: Target, participant: Participant): boolean {
+  const { type, namespace } = participant
+  if (!isProgram(participant) || namespace === undefined) return false
   const kinds =
     type === 'account' ? ['ServiceAccount'] : ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob']
   // A gap that can be anywhere says nothing about where it installs.
@@ -72,7 +76,7 @@ export function mayHaveSubject({ gaps }: Target, subject: Subject): boolean {
 }
 
 /**
- * Adds the objects that have an address of the request to its subjects. An end that is an address can be a Service, or a
+ * Adds the objects that have an address of the request to its participants. An end that is an address can be a Service, or a
  * pod that was exported from a cluster.
  */
 export function withAddressesResolved(query: Query, targets: readonly Target[]): Query {
@@ -94,12 +98,12 @@ export function withAddressesResolved(query: Query, targets: readonly Target[]):
   const owners = targets
     .flatMap(appliedObjects)
     .filter(object => (object.kind === 'Service' || object.kind === 'Pod') && hasAddress(object))
-  const subjects = owners.map(
-    (object): Subject => ({
+  const participants = owners.map(
+    (object): Participant => ({
       type: 'pods',
       name: readObjectName(object).name,
       namespace: readObjectName(object).namespace || undefined,
     }),
   )
-  return { ...query, subjects: [...query.subjects, ...subjects] }
+  return { ...query, participants: [...query.participants, ...participants] }
 }

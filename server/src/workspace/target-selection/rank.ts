@@ -1,6 +1,6 @@
 /** Step 3: which of the chosen targets are asked, and which others can join them. */
 
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { compareChartVersions } from '../../helm/chart.ts'
 import { isChart } from '../charts/chart-target.ts'
@@ -9,7 +9,7 @@ import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
 import { createRepetitionTest } from './conflicts.ts'
 import { appliedObjects } from './contents.ts'
 import type { ListedTargets } from './list.ts'
-import { bindsAccount, hasInWrittenNamespace, hasSubject, mayHaveSubject, type Query } from './query.ts'
+import { bindsAccount, hasInWrittenNamespace, hasParticipant, mayHaveParticipant, type Query } from './query.ts'
 import { createReadTest, createRelevanceTest } from './relevance.ts'
 
 export interface Ranking {
@@ -61,7 +61,7 @@ export function without(targets: readonly Target[], excluded: readonly Target[])
 function compareSources(
   chosen: readonly Target[],
   required: readonly Target[],
-  { analyzer, subjects, request }: Query,
+  { analyzer, participants, request }: Query,
 ): { losers: readonly Target[]; joinedEntryPoints?: readonly Target[] } {
   const entryPoints = chosen.filter(isEntryPoint)
   const rest = without(chosen, entryPoints)
@@ -69,31 +69,33 @@ function compareSources(
   if (required.length > 0) return { losers: required.some(isEntryPoint) ? rest : entryPoints }
 
   const copies = rest.filter(createRepetitionTest(entryPoints))
-  const isListOfAllConnections = analyzer === 'network-policy' && request === undefined && subjects.length === 0
+  const isListOfAllConnections = analyzer === 'network-policy' && request === undefined && participants.length === 0
   if (isListOfAllConnections) return { losers: copies }
   const additions = without(rest, copies)
-  const account = subjects.find(subject => isOnlyBoundIn(additions, entryPoints, subject))
+  const account = participants.find(participant => isOnlyBoundIn(additions, entryPoints, participant))
   if (account) {
-    const joinedEntryPoints = entryPoints.filter(entryPoint => hasSubject(entryPoint, account))
+    const joinedEntryPoints = entryPoints.filter(entryPoint => hasParticipant(entryPoint, account))
     return { losers: [...entryPoints, ...copies], joinedEntryPoints }
   }
-  return { losers: subjects.some(subject => isOnlyKnownIn(rest, entryPoints, subject)) ? [] : rest }
+  return { losers: participants.some(participant => isOnlyKnownIn(rest, entryPoints, participant)) ? [] : rest }
 }
 
 /** Whether an entry point has an account, and only the rest binds it. A script often applies such a binding. */
-export function isOnlyBoundIn(rest: readonly Target[], entryPoints: readonly Target[], account: Subject): boolean {
+export function isOnlyBoundIn(rest: readonly Target[], entryPoints: readonly Target[], account: Participant): boolean {
   return (
-    entryPoints.some(entryPoint => hasSubject(entryPoint, account)) &&
+    entryPoints.some(entryPoint => hasParticipant(entryPoint, account)) &&
     !entryPoints.some(entryPoint => bindsAccount(entryPoint, account)) &&
     rest.some(target => bindsAccount(target, account) && hasInWrittenNamespace(target, account))
   )
 }
 
-/** Whether only the rest has a subject. Against a gap that may have it, a namespace that is only assumed is too weak. */
-function isOnlyKnownIn(rest: readonly Target[], entryPoints: readonly Target[], subject: Subject): boolean {
-  if (entryPoints.some(entryPoint => hasSubject(entryPoint, subject))) return false
-  const has = entryPoints.some(entryPoint => mayHaveSubject(entryPoint, subject)) ? hasInWrittenNamespace : hasSubject
-  return rest.some(target => has(target, subject))
+/** Whether only the rest has a participant. Against a gap that may have it, a namespace that is only assumed is too weak. */
+function isOnlyKnownIn(rest: readonly Target[], entryPoints: readonly Target[], participant: Participant): boolean {
+  if (entryPoints.some(entryPoint => hasParticipant(entryPoint, participant))) return false
+  const has = entryPoints.some(entryPoint => mayHaveParticipant(entryPoint, participant))
+    ? hasInWrittenNamespace
+    : hasParticipant
+  return rest.some(target => has(target, participant))
 }
 
 /** Plain files with the objects of a kustomization or chart are usually its output, or a test of it. */
@@ -113,9 +115,9 @@ function findOlderCharts(concerned: readonly Target[]): Target[] {
 }
 
 /** A kustomization with a ClusterServiceVersion is the input of an OLM bundle. It loses to another one that binds the account. */
-function findBundleInputs(chosen: readonly Target[], { subjects }: Query): Target[] {
+function findBundleInputs(chosen: readonly Target[], { participants }: Query): Target[] {
   const kustomizations = chosen.filter(({ source }) => source === 'kustomization')
   const inputs = kustomizations.filter(target => appliedObjects(target).some(isClusterServiceVersion))
-  const hasBinding = (target: Target) => subjects.some(subject => bindsAccount(target, subject))
+  const hasBinding = (target: Target) => participants.some(participant => bindsAccount(target, participant))
   return without(kustomizations, inputs).some(hasBinding) ? inputs : []
 }

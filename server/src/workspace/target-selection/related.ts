@@ -1,10 +1,10 @@
 /** Finds the targets that add something to a cluster. Target selection and the diff share this search. */
 
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import type { Target } from '../target.ts'
-import { deployForSubjects, inOtherNamespace } from './releases.ts'
+import { deployForParticipants, inOtherNamespace } from './releases.ts'
 
 export interface RelatedSearch<Test> {
   charts: readonly InstallableChart[]
@@ -13,7 +13,7 @@ export interface RelatedSearch<Test> {
   /** The kinds that can make a chart related. */
   kinds: readonly string[]
   /** They tell the namespace of a release. */
-  subjects: readonly Subject[]
+  participants: readonly Participant[]
   releaseOptions: ReleaseOptions
   /** Creates the test for a candidate. It gets all candidates, because a role in one can aggregate a role in another. */
   createTest(candidates: readonly Target[]): Test
@@ -30,20 +30,23 @@ interface Related<Test> {
 export function* findRelated<Test extends { isRelated(candidate: Target): boolean }>(
   search: RelatedSearch<Test>,
 ): Task<Related<Test>> {
-  const { built, subjects, releaseOptions } = search
+  const { built, participants, releaseOptions } = search
   const partialReleases = yield* renderKinds(search)
   if (partialReleases.size + built.length === 0) return { built: [], releases: [], test: undefined }
   const test = search.createTest([...built, ...partialReleases.values()])
   const charts = [...partialReleases].flatMap(([chart, release]) => (test.isRelated(release) ? chart : []))
-  const releases = yield* mapTask(charts, chart => deployForSubjects(chart, subjects, releaseOptions))
+  const releases = yield* mapTask(charts, chart => deployForParticipants(chart, participants, releaseOptions))
   return { built: built.filter(test.isRelated), releases, test }
 }
 
 /** For each chart, a default release with only the objects of those kinds. */
-function* renderKinds({ charts, kinds, subjects, releaseOptions }: RelatedSearch<unknown>) {
+function* renderKinds({ charts, kinds, participants, releaseOptions }: RelatedSearch<unknown>) {
   const releases = new Map<InstallableChart, ChartTarget>()
   for (const chart of kinds.length > 0 ? charts : []) {
-    releases.set(chart, yield* chart.deploy({ ...inOtherNamespace(chart, subjects, releaseOptions), onlyKinds: kinds }))
+    releases.set(
+      chart,
+      yield* chart.deploy({ ...inOtherNamespace(chart, participants, releaseOptions), onlyKinds: kinds }),
+    )
   }
   return releases
 }

@@ -8,61 +8,63 @@
  * 3. So the release is "diary". It is rendered, and it is taken because it has more of the question than the default one.
  */
 
-import type { Subject } from '../../analyzers/reads.ts'
-import { isNamedSubject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
+import { isNamedParticipant } from '../../analyzers/reads.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { listPolicyKinds } from './contents.ts'
+import { findMatchesInAnyNamespace, listDeclaredParticipants, listPossibleNames } from './participants.ts'
 import { listNetworkPolicies } from './policies.ts'
-import { hasSubject, isProgram, isSelectedByLabels } from './query.ts'
-import { findMatchesInAnyNamespace, listDeclaredSubjects, listPossibleNames } from './subjects.ts'
+import { hasParticipant, isProgram, isSelectedByLabels } from './query.ts'
 
 /** A release name that shows where templates put theirs. It is short, because they cut names at 63 characters. */
 const PROBE = 'zq0x'
 
-const countSubjects = (release: ChartTarget, subjects: readonly Subject[]): number =>
-  subjects.filter(subject => hasSubject(release, subject)).length
+const countParticipants = (release: ChartTarget, participants: readonly Participant[]): number =>
+  participants.filter(participant => hasParticipant(release, participant)).length
 
 /** Users and groups are named by people, and not after a release. */
-export const canBeNamedAfterRelease = (subject: Subject): boolean => isNamedSubject(subject) && isProgram(subject)
+export const canBeNamedAfterRelease = (participant: Participant): boolean =>
+  isNamedParticipant(participant) && isProgram(participant)
 
 /**
  * One release of each chart. Many templates name something just like their release, so a name is only made up for a
- * subject that nothing else has. It goes to the charts that then have the most subjects, with the shortest name.
+ * participant that nothing else has. It goes to the charts that then have the most participants, with the shortest name.
  */
 export function* chooseReleases(
   charts: readonly InstallableChart[],
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
-  isKnown: (subject: Subject) => boolean,
+  isKnown: (participant: Participant) => boolean,
 ): Task<ChartTarget[]> {
-  const named = subjects.filter(isNamedSubject)
-  const defaults = yield* mapTask(charts, chart => deployForSubjects(chart, subjects, releaseOptions))
+  const named = participants.filter(isNamedParticipant)
+  const defaults = yield* mapTask(charts, chart => deployForParticipants(chart, participants, releaseOptions))
   const missing = named
-    .filter(subject => canBeNamedAfterRelease(subject) && !isKnown(subject))
-    .filter(subject => !defaults.some(release => hasSubject(release, subject)))
+    .filter(participant => canBeNamedAfterRelease(participant) && !isKnown(participant))
+    .filter(participant => !defaults.some(release => hasParticipant(release, participant)))
   if (missing.length === 0) return defaults
   // An end that other files define is outside the chart, so it does not name the release.
-  const inCharts = subjects.filter(subject => !isKnown(subject))
+  const inCharts = participants.filter(participant => !isKnown(participant))
   const renamed = yield* mapTask(charts, chart => chooseRelease(chart, inCharts, releaseOptions))
   const explaining = renamed
-    .filter(release => countSubjects(release, missing) > 0)
-    .sort((a, b) => countSubjects(b, named) - countSubjects(a, named) || a.release.length - b.release.length)
+    .filter(release => countParticipants(release, missing) > 0)
+    .sort((a, b) => countParticipants(b, named) - countParticipants(a, named) || a.release.length - b.release.length)
   const [first] = explaining
   const best = explaining.filter(
-    release => release.release === first?.release && countSubjects(release, named) === countSubjects(first, named),
+    release =>
+      release.release === first?.release && countParticipants(release, named) === countParticipants(first, named),
   )
   const releases = defaults.map((byDefault, i) => {
     const release = renamed[i] ?? byDefault
-    // A chart that has one subject under any name can still get its release from the labels of another.
-    return best.includes(release) || countSubjects(byDefault, named) > 0 ? release : byDefault
+    // A chart that has one participant under any name can still get its release from the labels of another.
+    return best.includes(release) || countParticipants(byDefault, named) > 0 ? release : byDefault
   })
   const alternatives = yield* mapTask(best, release => {
     const chart = charts[renamed.indexOf(release)] as InstallableChart
-    return findAlternativeRelease(chart, release, { missing, subjects }, releaseOptions)
+    return findAlternativeRelease(chart, release, { missing, participants }, releaseOptions)
   })
   return [...releases, ...alternatives.flat()]
 }
@@ -74,20 +76,20 @@ export function* chooseReleases(
 function* findAlternativeRelease(
   chart: InstallableChart,
   release: ChartTarget,
-  { missing, subjects }: { missing: readonly Subject[]; subjects: readonly Subject[] },
+  { missing, participants }: { missing: readonly Participant[]; participants: readonly Participant[] },
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget[]> {
-  const inRelease = missing.find(subject => hasSubject(release, subject))
-  const otherEnd = missing.find(subject => !hasSubject(release, subject))
+  const inRelease = missing.find(participant => hasParticipant(release, participant))
+  const otherEnd = missing.find(participant => !hasParticipant(release, participant))
   if (!inRelease || !otherEnd) return []
   const probe = yield* chart.deploy({ ...releaseOptions, release: PROBE, namespace: undefined })
   if (readReleaseNames(inRelease, probe, hasAddedPart).includes(release.release)) return []
   const alternative = yield* findNamedRelease(
     chart,
-    subjects.filter(subject => subject !== inRelease),
+    participants.filter(participant => participant !== inRelease),
     releaseOptions,
   )
-  const isNamedByOther = alternative.release !== release.release && hasSubject(alternative, otherEnd)
+  const isNamedByOther = alternative.release !== release.release && hasParticipant(alternative, otherEnd)
   return isNamedByOther ? [alternative] : []
 }
 
@@ -95,35 +97,41 @@ function* findAlternativeRelease(
 const hasAddedPart = (probed: string): boolean => probed !== PROBE
 
 /**
- * The release of one chart that has the most subjects, with the values that switch them on. The account "vault-csi" can be
+ * The release of one chart that has the most participants, with the values that switch them on. The account "vault-csi" can be
  * one that the chart vault switches off, or the main account of a release with that whole name. The shorter name wins.
  */
 export function* chooseRelease(
   chart: InstallableChart,
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
-  const { withDefaultValues, components, kinds, switches } = yield* searchSwitches(chart, subjects, releaseOptions)
-  const compare = (a: ChartTarget, b: ChartTarget, counted = subjects) =>
-    countSubjects(b, counted) - countSubjects(a, counted) || a.release.length - b.release.length
+  const { withDefaultValues, components, kinds, switches } = yield* searchSwitches(chart, participants, releaseOptions)
+  const compare = (a: ChartTarget, b: ChartTarget, counted = participants) =>
+    countParticipants(b, counted) - countParticipants(a, counted) || a.release.length - b.release.length
   const switchedOn = yield* mapTask(switches, function* (set) {
     // Most switches are for other components, which the few templates of these kinds already show.
-    const trial = yield* findNamedRelease(chart, subjects, { ...releaseOptions, set, onlyKinds: kinds })
-    const isBetter = countSubjects(trial, components) > 0 && compare(trial, withDefaultValues, components) < 0
-    return isBetter ? yield* findNamedRelease(chart, subjects, { ...releaseOptions, set }) : []
+    const trial = yield* findNamedRelease(chart, participants, { ...releaseOptions, set, onlyKinds: kinds })
+    const isBetter = countParticipants(trial, components) > 0 && compare(trial, withDefaultValues, components) < 0
+    return isBetter ? yield* findNamedRelease(chart, participants, { ...releaseOptions, set }) : []
   })
   const [best = withDefaultValues] = [withDefaultValues, ...switchedOn.flat()]
-    .filter(release => countSubjects(release, components) > 0)
+    .filter(release => countParticipants(release, components) > 0)
     .sort(compare)
   return best
 }
 
-/** The subjects that are named like components of the chart, and the values that may switch them on if it lacks one. */
-function* searchSwitches(chart: InstallableChart, subjects: readonly Subject[], releaseOptions: ReleaseOptions) {
-  const withDefaultValues = yield* findNamedRelease(chart, subjects, releaseOptions)
-  const components = subjects.filter(subject => isNamedLikeComponent(subject, chart))
+/** The participants that are named like components of the chart, and the values that may switch them on if it lacks one. */
+function* searchSwitches(
+  chart: InstallableChart,
+  participants: readonly Participant[],
+  releaseOptions: ReleaseOptions,
+) {
+  const withDefaultValues = yield* findNamedRelease(chart, participants, releaseOptions)
+  const components = participants.filter(participant => isNamedLikeComponent(participant, chart))
   const isNamedLikeRelease = withDefaultValues.release.includes(`${chart.chart.name}-`)
-  const unexplained = components.find(subject => isNamedLikeRelease || !hasSubject(withDefaultValues, subject))
+  const unexplained = components.find(
+    participant => isNamedLikeRelease || !hasParticipant(withDefaultValues, participant),
+  )
   const kinds = unexplained?.type === 'account' ? ACCOUNT_KINDS : WORKLOAD_KINDS
   const { release, namespace } = withDefaultValues
   const result = unexplained
@@ -132,78 +140,86 @@ function* searchSwitches(chart: InstallableChart, subjects: readonly Subject[], 
   return { ...result, withDefaultValues, components, kinds }
 }
 
-const isNamedLikeComponent = (subject: Subject, { chart }: InstallableChart): boolean =>
-  isProgram(subject) && subject.name?.includes(`${chart.name}-`) === true
+const isNamedLikeComponent = (participant: Participant, { chart }: InstallableChart): boolean =>
+  isProgram(participant) && participant.name?.includes(`${chart.name}-`) === true
 
-/** The charts whose values may switch a missing subject on, although `chooseRelease` has found none that do. */
+/** The charts whose values may switch a missing participant on, although `chooseRelease` has found none that do. */
 export function* listChartsWithCutSearch(
   charts: readonly InstallableChart[],
-  missing: readonly Subject[],
-  subjects: readonly Subject[],
+  missing: readonly Participant[],
+  participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): Task<InstallableChart[]> {
-  const candidates = charts.filter(chart => missing.some(subject => isNamedLikeComponent(subject, chart)))
-  const searches = yield* mapTask(candidates, chart => searchSwitches(chart, subjects, releaseOptions))
+  const candidates = charts.filter(chart => missing.some(participant => isNamedLikeComponent(participant, chart)))
+  const searches = yield* mapTask(candidates, chart => searchSwitches(chart, participants, releaseOptions))
   return candidates.filter((_, i) => searches[i]?.isCut)
 }
 
 const ACCOUNT_KINDS = ['ServiceAccount']
 
 /**
- * The first release that has more subjects than the default one. Otherwise it is the first whose pods have a label of a
- * subject, or the default one.
+ * The first release that has more participants than the default one. Otherwise it is the first whose pods have a label of a
+ * participant, or the default one.
  */
 function* findNamedRelease(
   chart: InstallableChart,
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
-  const byDefault = yield* deployForSubjects(chart, subjects, releaseOptions)
-  const named = subjects.filter(canBeNamedAfterRelease)
-  const defaultCount = countSubjects(byDefault, named)
+  const byDefault = yield* deployForParticipants(chart, participants, releaseOptions)
+  const named = participants.filter(canBeNamedAfterRelease)
+  const defaultCount = countParticipants(byDefault, named)
   if (chart.definition.release !== undefined || defaultCount === named.length) return byDefault
   const probe = yield* chart.deploy({ ...releaseOptions, release: PROBE, namespace: undefined })
-  const missing = named.filter(subject => !hasSubject(byDefault, subject))
+  const missing = named.filter(participant => !hasParticipant(byDefault, participant))
   let withLabel: ChartTarget | undefined
   for (const name of listReleaseNames(named, byDefault, probe)) {
-    const release = yield* deployForSubjects(chart, subjects, { ...releaseOptions, release: name })
-    const count = countSubjects(release, named)
+    const release = yield* deployForParticipants(chart, participants, { ...releaseOptions, release: name })
+    const count = countParticipants(release, named)
     if (count > defaultCount) return release
-    if (count === defaultCount && missing.some(subject => hasReleaseLabel(release, subject, probe)))
+    if (count === defaultCount && missing.some(participant => hasReleaseLabel(release, participant, probe)))
       withLabel ??= release
   }
   return withLabel ?? byDefault
 }
 
 /**
- * The names to try: those that both subjects tell, then those to which the chart adds a part, then the rest. In each group, the
+ * The names to try: those that both participants tell, then those to which the chart adds a part, then the rest. In each group, the
  * shortest comes first.
  */
-function listReleaseNames(subjects: readonly Subject[], byDefault: ChartTarget, probe: ChartTarget): string[] {
-  const namesBySubject = new Map(subjects.map(subject => [subject, readReleaseNames(subject, probe)]))
+function listReleaseNames(participants: readonly Participant[], byDefault: ChartTarget, probe: ChartTarget): string[] {
+  const namesByParticipant = new Map(
+    participants.map(participant => [participant, readReleaseNames(participant, probe)]),
+  )
   const byLength = (names: readonly string[]) => names.toSorted((a, b) => a.length - b.length)
-  const [ofFirst = [], ofSecond = []] = namesBySubject.values()
+  const [ofFirst = [], ofSecond = []] = namesByParticipant.values()
   const ofBoth = ofFirst.filter(name => ofSecond.includes(name))
-  // A name that only one subject tells would take the other one away.
-  const needsDefaultName = (subject: Subject) =>
-    hasSubject(byDefault, subject) && findMatchesInAnyNamespace(subject, probe).length === 0
-  const telling = subjects.some(needsDefaultName) ? [] : subjects.filter(subject => !isMisspelled(subject, byDefault))
-  const ofOne = telling.flatMap(subject => namesBySubject.get(subject) ?? [])
-  const withAddedPart = telling.flatMap(subject => readReleaseNames(subject, probe, hasAddedPart))
+  // A name that only one participant tells would take the other one away.
+  const needsDefaultName = (participant: Participant) =>
+    hasParticipant(byDefault, participant) && findMatchesInAnyNamespace(participant, probe).length === 0
+  const telling = participants.some(needsDefaultName)
+    ? []
+    : participants.filter(participant => !isMisspelled(participant, byDefault))
+  const ofOne = telling.flatMap(participant => namesByParticipant.get(participant) ?? [])
+  const withAddedPart = telling.flatMap(participant => readReleaseNames(participant, probe, hasAddedPart))
   return [...new Set([ofBoth, withAddedPart, ofOne].flatMap(byLength))]
 }
 
 /** "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not. "my-shop-web" is. */
-function isMisspelled({ name }: Subject, byDefault: ChartTarget): boolean {
+function isMisspelled({ name }: Participant, byDefault: ChartTarget): boolean {
   if (name === undefined) return false
-  const defaultNames = listDeclaredSubjects(byDefault).map(declared => declared.name)
+  const defaultNames = listDeclaredParticipants(byDefault).map(declared => declared.name)
   if (defaultNames.includes(name)) return true
   const hasPrefix = defaultNames.some(defaultName => name.endsWith(`-${defaultName}`))
   return !hasPrefix && findNearestWord(name, defaultNames) !== undefined
 }
 
-/** The release names that would give an object of the chart the name or a label of the subject. */
-function readReleaseNames(subject: Subject, probe: ChartTarget, isCounted = (_probed: string) => true): string[] {
+/** The release names that would give an object of the chart the name or a label of the participant. */
+function readReleaseNames(
+  participant: Participant,
+  probe: ChartTarget,
+  isCounted = (_probed: string) => true,
+): string[] {
   const { chart } = probe
   // The helper that "helm create" writes leaves out the name of the chart if the release has it already.
   const readNames = (text: string, probed: string) => [
@@ -214,11 +230,11 @@ function readReleaseNames(subject: Subject, probe: ChartTarget, isCounted = (_pr
       ),
     ),
   ]
-  const declarations = listDeclaredSubjects(probe).filter(({ type }) => type === subject.type)
-  const byName = listPossibleNames(subject).flatMap(name =>
+  const declarations = listDeclaredParticipants(probe).filter(({ type }) => type === participant.type)
+  const byName = listPossibleNames(participant).flatMap(name =>
     declarations.filter(declared => isCounted(declared.name)).flatMap(declared => readNames(name, declared.name)),
   )
-  const byLabel = Object.entries(subject.labels ?? {}).flatMap(([key, value]) =>
+  const byLabel = Object.entries(participant.labels ?? {}).flatMap(([key, value]) =>
     declarations
       .map(declared => declared.labels?.get(key) ?? '')
       .filter(isCounted)
@@ -236,35 +252,43 @@ function readReleaseName(text: string, probed: string): string[] {
 }
 
 /** Pods that a controller starts are in no template, but have labels of the release: "release=blog". */
-const hasReleaseLabel = (release: ChartTarget, { labels = {} }: Subject, probe: ChartTarget): boolean =>
+const hasReleaseLabel = (release: ChartTarget, { labels = {} }: Participant, probe: ChartTarget): boolean =>
   Object.entries(labels).some(
     ([key, value]) =>
-      listDeclaredSubjects(probe).some(declared => declared.labels?.get(key)?.includes(PROBE)) &&
-      listDeclaredSubjects(release).some(declared => declared.labels?.get(key) === value),
+      listDeclaredParticipants(probe).some(declared => declared.labels?.get(key)?.includes(PROBE)) &&
+      listDeclaredParticipants(release).some(declared => declared.labels?.get(key) === value),
   )
 
 /**
  * Installs a chart into the namespace that the question tells: that of an account or an end in the chart, or that of a
- * person's request. A chart that has no subject goes into the first namespace of the question, where a dependency that it
+ * person's request. A chart that has no participant goes into the first namespace of the question, where a dependency that it
  * lacks may have one.
  */
-export function* deployForSubjects(
+export function* deployForParticipants(
   chart: InstallableChart,
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
   if (releaseOptions.namespace !== undefined) return yield* chart.deploy(releaseOptions)
-  const isPerson = subjects.some(({ type }) => type === 'user')
-  const namespace = subjects.find(subject => subject.namespace && (isProgram(subject) || isPerson))?.namespace
+  const isPerson = participants.some(({ type }) => type === 'user')
+  const namespace = participants.find(
+    participant => participant.namespace && (isProgram(participant) || isPerson),
+  )?.namespace
   const release = yield* chart.deploy({ ...releaseOptions, namespace })
-  const inChart = subjects
+  const inChart = participants
     .filter(isProgram)
-    .filter(subject => findMatchesInAnyNamespace(subject, release).length > 0 || isSelectedByLabels(subject, release))
+    .filter(
+      participant =>
+        findMatchesInAnyNamespace(participant, release).length > 0 || isSelectedByLabels(participant, release),
+    )
   if (inChart.length > 0)
-    return yield* chart.deploy({ ...releaseOptions, namespace: inChart.find(subject => subject.namespace)?.namespace })
+    return yield* chart.deploy({
+      ...releaseOptions,
+      namespace: inChart.find(participant => participant.namespace)?.namespace,
+    })
   if (namespace === undefined || !hasNetworkPolicyIn(namespace, release)) return release
   // A chart that prints a policy for each tenant is not installed into a tenant's namespace.
-  const elsewhere = inOtherNamespace(chart, subjects, releaseOptions)
+  const elsewhere = inOtherNamespace(chart, participants, releaseOptions)
   const policies = yield* chart.deploy({ ...elsewhere, onlyKinds: listPolicyKinds('network-policy') })
   return hasNetworkPolicyIn(namespace, policies) ? yield* chart.deploy(elsewhere) : release
 }
@@ -275,9 +299,9 @@ const hasNetworkPolicyIn = (namespace: string, release: ChartTarget): boolean =>
 /** A release in a namespace that the question does not name. What it has in one that is named, the chart has written. */
 export function inOtherNamespace(
   { chart }: InstallableChart,
-  subjects: readonly Subject[],
+  participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): ReleaseOptions {
-  const isDefaultNamed = subjects.some(({ namespace }) => namespace === 'default')
+  const isDefaultNamed = participants.some(({ namespace }) => namespace === 'default')
   return { ...releaseOptions, namespace: releaseOptions.namespace ?? (isDefaultNamed ? chart.name : 'default') }
 }

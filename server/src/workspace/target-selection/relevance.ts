@@ -3,8 +3,8 @@
 import { STORAGE_KINDS } from '../../analyzers/csi-driver/reads.ts'
 import { listReferredKinds } from '../../analyzers/network-policy/reads.ts'
 import { createRoleTest, isAggregatedRole, ROLES_AND_BINDINGS, readRoleName } from '../../analyzers/rbac/reads.ts'
-import type { Subject } from '../../analyzers/reads.ts'
-import { isNamedSubject, readLabelKeys } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
+import { isNamedParticipant, readLabelKeys } from '../../analyzers/reads.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
@@ -14,24 +14,24 @@ import { readObjectName } from '../kustomize/resource.ts'
 import type { Target } from '../target.ts'
 import type { ReadTest } from './conflicts.ts'
 import { ANYWHERE, appliedObjects, canBeSameNamespace, isKindRead, listPolicyKinds } from './contents.ts'
-import { canSelectEnd, describeEnd, listNetworkPolicies, podsOfService } from './policies.ts'
-import { hasAnySubject, type Query } from './query.ts'
 import {
-  type DeclaredSubject,
+  type DeclaredParticipant,
   findMatches,
   isBindingObject,
-  listSubjectGroups,
-  readDeclaredSubjects,
-} from './subjects.ts'
+  listParticipantGroups,
+  readDeclaredParticipants,
+} from './participants.ts'
+import { canSelectEnd, describeEnd, listNetworkPolicies, podsOfService } from './policies.ts'
+import { hasAnyParticipant, type Query } from './query.ts'
 
 /**
- * Tests whether a target adds something to an answer: it has a subject, an object that the answer reads, or a gap
+ * Tests whether a target adds something to an answer: it has a participant, an object that the answer reads, or a gap
  * that is in every cluster.
  */
 export function createRelevanceTest(query: Query, isRead: ReadTest): (target: Target) => boolean {
   const kinds = listPolicyKinds(query.analyzer)
   return target =>
-    hasAnySubject(target, query) ||
+    hasAnyParticipant(target, query) ||
     appliedObjects(target).some(object => isRead(object, target)) ||
     target.gaps.some(gap => isInEveryCluster(gap) && canScopeHold(gap.scope, { kinds }))
 }
@@ -42,21 +42,22 @@ const isInEveryCluster = ({ cause, scope }: Gap): boolean =>
 
 /** Tests whether the answer to a query reads an object, if these targets are in its cluster. */
 export function createReadTest(targets: readonly Target[], query: Query): ReadTest {
-  const { analyzer, subjects, request } = query
+  const { analyzer, participants, request } = query
   if (readsAllObjects(query)) return object => isKindRead(analyzer, object)
-  const matches = subjects.flatMap(subject => targets.flatMap(target => findMatches(subject, target)))
+  const matches = participants.flatMap(participant => targets.flatMap(target => findMatches(participant, target)))
   const declarations = new Set([...matches, ...matches.flatMap(service => podsOfService(service, targets))])
-  const declaresSubject = (object: KubernetesObject) =>
-    object.memo(readDeclaredSubjects).some(declared => declarations.has(declared))
+  const declaresParticipant = (object: KubernetesObject) =>
+    object.memo(readDeclaredParticipants).some(declared => declarations.has(declared))
   if (request && 'volume' in request)
-    return object => declaresSubject(object) || STORAGE_KINDS.includes(object.kind ?? '')
-  const isPolicyRead = analyzer === 'rbac' ? createRbacTest(targets, query) : createConnectionTest(targets, subjects)
-  return (object, target) => declaresSubject(object) || isPolicyRead(object, target)
+    return object => declaresParticipant(object) || STORAGE_KINDS.includes(object.kind ?? '')
+  const isPolicyRead =
+    analyzer === 'rbac' ? createRbacTest(targets, query) : createConnectionTest(targets, participants)
+  return (object, target) => declaresParticipant(object) || isPolicyRead(object, target)
 }
 
 /** A list reads all objects of its kinds, unless it has the permissions of one user. */
-export const readsAllObjects = ({ analyzer, subjects, request }: Query): boolean =>
-  request === undefined && !(analyzer === 'rbac' && subjects.some(isNamedSubject))
+export const readsAllObjects = ({ analyzer, participants, request }: Query): boolean =>
+  request === undefined && !(analyzer === 'rbac' && participants.some(isNamedParticipant))
 
 /** An answer of RBAC reads a binding for its user, a role that is bound or aggregated, and the object that the request writes. */
 function createRbacTest(targets: readonly Target[], query: Query): ReadTest {
@@ -75,16 +76,16 @@ function createRbacTest(targets: readonly Target[], query: Query): ReadTest {
 }
 
 /**
- * Tests whether an object is a binding for the user of the question. A binding applies through a subject that the
+ * Tests whether an object is a binding for the user of the question. A binding applies through a participant that the
  * question names, or through a group that Kubernetes adds.
  */
-export function createBindingTest({ subjects, request }: Query): (object: KubernetesObject) => boolean {
-  const groups = new Set(listSubjectGroups(subjects, request))
+export function createBindingTest({ participants, request }: Query): (object: KubernetesObject) => boolean {
+  const groups = new Set(listParticipantGroups(participants, request))
   const hasUnknownGroups = request !== undefined && 'verb' in request && request.hasUnknownGroups === true
-  const isMeant = (declared: DeclaredSubject) => {
+  const isMeant = (declared: DeclaredParticipant) => {
     if (declared.type === 'group' && (hasUnknownGroups || groups.has(declared.name))) return true
     return (
-      subjects.some(
+      participants.some(
         ({ type, name, namespace = ANYWHERE }) =>
           type === declared.type &&
           name !== undefined &&
@@ -94,7 +95,7 @@ export function createBindingTest({ subjects, request }: Query): (object: Kubern
       (declared.type === 'group' && hasPlaceholder(declared.name))
     )
   }
-  return object => isBindingObject(object) && object.memo(readDeclaredSubjects).some(isMeant)
+  return object => isBindingObject(object) && object.memo(readDeclaredParticipants).some(isMeant)
 }
 
 export const listBindings = memoizeByObject((target: Target) => appliedObjects(target).filter(isBindingObject))
@@ -105,8 +106,8 @@ export const listAggregatedRoles = memoizeByObject((target: Target) => appliedOb
  * An answer about a connection reads a policy that can select an end, and what such a policy refers to, such as the
  * labels of a Namespace.
  */
-function createConnectionTest(targets: readonly Target[], subjects: readonly Subject[]): ReadTest {
-  const ends = subjects.map(subject => describeEnd(subject, targets))
+function createConnectionTest(targets: readonly Target[], participants: readonly Participant[]): ReadTest {
+  const ends = participants.map(participant => describeEnd(participant, targets))
   const listSelectingPolicies = memoize((target: Target) =>
     listNetworkPolicies(target).filter(policy => ends.some(end => canSelectEnd(policy, end, target))),
   )

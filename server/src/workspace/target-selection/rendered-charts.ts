@@ -1,10 +1,10 @@
 /**
- * Decides which charts are rendered whole for a question. A repository can have a hundred. Those that may have a subject
+ * Decides which charts are rendered whole for a question. A repository can have a hundred. Those that may have a participant
  * come first. Of all others, only the templates that can print a kind which the answer reads are rendered, to see
  * whether they are relevant.
  */
 
-import type { Subject } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
@@ -12,11 +12,18 @@ import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/ch
 import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
 import type { ReadTest } from './conflicts.ts'
 import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from './contents.ts'
-import { hasAnySubject, hasSubject, isAboutEverything, isProgram, mayHaveSubject, type Query } from './query.ts'
+import { findMatches, findMatchesInAnyNamespace } from './participants.ts'
+import {
+  hasAnyParticipant,
+  hasParticipant,
+  isAboutEverything,
+  isProgram,
+  mayHaveParticipant,
+  type Query,
+} from './query.ts'
 import { findRelated } from './related.ts'
 import { canBeNamedAfterRelease, chooseRelease, chooseReleases } from './releases.ts'
 import { createReadTest, createRelevanceTest, readsAllObjects } from './relevance.ts'
-import { findMatches, findMatchesInAnyNamespace } from './subjects.ts'
 
 export interface ChartSearch {
   charts: readonly InstallableChart[]
@@ -40,36 +47,39 @@ export function* renderChartsFor(
   const { charts, needed } = search
   if (charts.length === 0) return []
   const built = search.built.filter(isSwitchedOn)
-  const subjects = query.subjects.map(subject => withKnownNamespace(subject, built))
-  const isKnown = (subject: Subject) =>
-    built.some(target => hasSubject(target, subject) || (isEntryPoint(target) && mayHaveSubject(target, subject)))
+  const participants = query.participants.map(participant => withKnownNamespace(participant, built))
+  const isKnown = (participant: Participant) =>
+    built.some(
+      target =>
+        hasParticipant(target, participant) || (isEntryPoint(target) && mayHaveParticipant(target, participant)),
+    )
 
   const neededReleases = yield* mapTask(
     charts.filter(chart => needed.includes(chart)),
-    chart => chooseRelease(chart, subjects, releaseOptions),
+    chart => chooseRelease(chart, participants, releaseOptions),
   )
-  const isInNeeded = (subject: Subject) => neededReleases.some(release => hasSubject(release, subject))
+  const isInNeeded = (participant: Participant) => neededReleases.some(release => hasParticipant(release, participant))
   const others = query.skipsCharts ? [] : charts.filter(chart => !needed.includes(chart))
   const render = function* (wantedCharts: readonly InstallableChart[]) {
     return [
       ...neededReleases,
       ...(yield* chooseReleases(
         wantedCharts,
-        subjects,
+        participants,
         releaseOptions,
-        subject => isKnown(subject) || isInNeeded(subject),
+        participant => isKnown(participant) || isInNeeded(participant),
       )),
     ]
   }
 
-  const mentioning = others.filter(chart => chart.isNamed || mentionsSubject(chart, subjects))
+  const mentioning = others.filter(chart => chart.isNamed || mentionsParticipant(chart, participants))
   const likelyReleases = yield* render(mentioning)
   if (needsAllCharts(query, [...built, ...likelyReleases], search)) return yield* render(others)
   const remaining = others.filter(chart => !mentioning.includes(chart))
   const relevant = yield* findRelevantReleases(
     remaining,
     [...built, ...likelyReleases],
-    { ...query, subjects },
+    { ...query, participants },
     releaseOptions,
   )
   return [...likelyReleases, ...relevant]
@@ -82,17 +92,17 @@ function* findRelevantReleases(
   query: Query,
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget[]> {
-  const { analyzer, subjects } = query
+  const { analyzer, participants } = query
   // Nearly every chart has a ClusterRole, and that does not make it a part of the cluster that the user has chosen.
   if (analyzer === 'rbac' && readsAllObjects(query)) return []
   const createTest = (candidates: readonly Target[]) => ({
     isRelated: createReleaseTest(query, createReadTest([...targets, ...candidates], query)),
   })
   const kinds = listPolicyKinds(analyzer)
-  return (yield* findRelated({ charts, built: [], kinds, subjects, releaseOptions, createTest })).releases
+  return (yield* findRelated({ charts, built: [], kinds, participants, releaseOptions, createTest })).releases
 }
 
-/** Tests whether a release has an object that the answer reads, or binds one of its subjects. */
+/** Tests whether a release has an object that the answer reads, or binds one of its participants. */
 function createReleaseTest(query: Query, isRead: ReadTest): (release: Target) => boolean {
   const isOutsideRelease: ReadTest = (object, release) =>
     !isNamespaced(object) || findDeployedNamespace(object, release) !== ANYWHERE
@@ -102,43 +112,51 @@ function createReleaseTest(query: Query, isRead: ReadTest): (release: Target) =>
     (object, release) => isRead(object, release) && (!readsByKind || isOutsideRelease(object, release)),
   )
   return release =>
-    isRelevant(release) || query.subjects.some(subject => findMatchesInAnyNamespace(subject, release).length > 0)
+    isRelevant(release) ||
+    query.participants.some(participant => findMatchesInAnyNamespace(participant, release).length > 0)
 }
 
 /**
  * A chart has no namespace of its own. If the question names none either, and the other files have the workload in exactly
  * one, the chart is installed there. In "default", its copy of the workload would escape the policies of those files.
  */
-function withKnownNamespace(subject: Subject, built: readonly Target[]): Subject {
-  if (subject.namespace !== undefined || subject.name === undefined || !isProgram(subject)) return subject
-  const matches = built.flatMap(target => findMatches(subject, target))
+function withKnownNamespace(participant: Participant, built: readonly Target[]): Participant {
+  if (participant.namespace !== undefined || participant.name === undefined || !isProgram(participant))
+    return participant
+  const matches = built.flatMap(target => findMatches(participant, target))
   const [namespace, ...further] = new Set(matches.map(match => match.namespace).filter(name => name !== ''))
-  return further.length === 0 ? { ...subject, namespace } : subject
+  return further.length === 0 ? { ...participant, namespace } : participant
 }
 
 /** Whether any chart can have what the question is about. */
 function needsAllCharts(query: Query, targets: readonly Target[], { needed, isNarrowed }: ChartSearch): boolean {
-  const hasAny = targets.some(target => hasAnySubject(target, query))
-  if (isAboutEverything(query) && !query.subjects.some(canBeNamedAfterRelease)) {
+  const hasAny = targets.some(target => hasAnyParticipant(target, query))
+  if (isAboutEverything(query) && !query.participants.some(canBeNamedAfterRelease)) {
     // A list names the charts that lose to an entry point.
     const isList = query.analyzer !== undefined && query.request === undefined
     return !hasAny && !isNarrowed && needed.length === 0 && (isList || !targets.some(isEntryPoint))
   }
-  const isMissing = (subject: Subject) =>
-    !targets.some(target => hasSubject(target, subject) || (isEntryPoint(target) && mayHaveSubject(target, subject)))
+  const isMissing = (participant: Participant) =>
+    !targets.some(
+      target =>
+        hasParticipant(target, participant) || (isEntryPoint(target) && mayHaveParticipant(target, participant)),
+    )
   // Every cluster has pods in kube-system, and others can be known by their labels alone.
-  const canBeAbsent = ({ namespace, name }: Subject) => hasAny && (namespace === 'kube-system' || name === undefined)
-  return query.subjects.filter(canBeNamedAfterRelease).some(subject => isMissing(subject) && !canBeAbsent(subject))
+  const canBeAbsent = ({ namespace, name }: Participant) =>
+    hasAny && (namespace === 'kube-system' || name === undefined)
+  return query.participants
+    .filter(canBeNamedAfterRelease)
+    .some(participant => isMissing(participant) && !canBeAbsent(participant))
 }
 
 /**
- * Whether the text of a chart suggests that it has a subject. A name is written in the chart, as after "name:" or
+ * Whether the text of a chart suggests that it has a participant. A name is written in the chart, as after "name:" or
  * "fullName:", or it is made from the name of the chart, like most labels.
  */
-function mentionsSubject(chart: InstallableChart, subjects: readonly Subject[]): boolean {
-  return subjects.some(subject => {
-    const { name = '', labels = {} } = subject
-    if (!isProgram(subject)) return name !== '' && hasText(chart, name)
+function mentionsParticipant(chart: InstallableChart, participants: readonly Participant[]): boolean {
+  return participants.some(participant => {
+    const { name = '', labels = {} } = participant
+    if (!isProgram(participant)) return name !== '' && hasText(chart, name)
     const isWritten = name !== '' && hasText(chart, `ame: ${name}\n`)
     return isWritten || [name, ...Object.values(labels)].some(text => text.includes(chart.chart.name))
   })

@@ -9,5 +9,5 @@ export const findCheckedPolicy = (context: PolicyContext): IndexedPolicy | undef
     ? undefined
     : context.index.ofOtherKinds.find(indexed => !isOtherPolicy(context, indexed))
 
-export const subjectAsPeer = ({ path, podSelector, extension }: NetworkPolicy): Peer =>
+export const policySelectorAsPeer = ({ path, podSelector, extension }: NetworkPolicy): Peer =>
   createPeer({ index: 0, path, podSelector, namespaceSelector: extension?.namespaceSelector })

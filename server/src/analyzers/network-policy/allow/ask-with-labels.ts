@@ -11,10 +11,10 @@ import { lacksLabels } from './selectors.ts'
 import { ENDS, findDenyingSides } from './sides.ts'
 
 /** The advice for the ends without known labels whose policies deny the connection, or do so with the suggested labels. */
-export function whySubjectIsUnknown(needed: NeededConnection, evaluator: Evaluator): string | undefined {
+export function whySelectedEndIsUnknown(needed: NeededConnection, evaluator: Evaluator): string | undefined {
   const isDenied = (side: TrafficSide, connection: NeededConnection) =>
     findDenyingSides(connection, evaluator).some(denying => denying.side === side)
-  const sides = SIDES.filter(side => lacksLabels(needed[ENDS[side].subject])).filter(
+  const sides = SIDES.filter(side => lacksLabels(needed[ENDS[side].selectedEnd])).filter(
     side => isDenied(side, needed) || isDenied(side, withSuggestedLabels(needed, [side], evaluator)),
   )
   return sides.length > 0 ? formatRequestWithLabels(needed, sides, evaluator) : undefined
@@ -26,7 +26,7 @@ export function formatRequestWithLabels(
   sides: readonly TrafficSide[],
   evaluator: Evaluator,
 ): string {
-  const titles = sides.map(side => needed[ENDS[side].subject].title)
+  const titles = sides.map(side => needed[ENDS[side].selectedEnd].title)
   const { from, to, ports } = withSuggestedLabels(needed, sides, evaluator)
   const request = [from.title, '->', to.title, ...ports.slice(0, 1).map(formatNeededPort)].join(' ')
   return `No file shows the labels of ${listAnd(titles)}. Name the pods by their labels, as in "${request}"`
@@ -39,11 +39,11 @@ function withSuggestedLabels(
 ): NeededConnection {
   const suggested = { ...needed }
   for (const side of sides) {
-    const pod = needed[ENDS[side].subject]
+    const pod = needed[ENDS[side].selectedEnd]
     if (pod.type === 'address') continue
     const labels = suggestLabels(pod, evaluator)
     const title = formatNamespacedName(pod.namespace, `(${formatLabels(labels)})`)
-    suggested[ENDS[side].subject] = { ...pod, title, labels, unknown: false }
+    suggested[ENDS[side].selectedEnd] = { ...pod, title, labels, unknown: false }
   }
   return suggested
 }

@@ -24,12 +24,12 @@ import type { DenyingSide } from './sides.ts'
 import { type EditContext, isOnlyForPeer, isOnlyForPorts, type PolicyWriter } from './writer.ts'
 
 export function createCiliumWriter(denying: DenyingSide, context: EditContext): PolicyWriter {
-  const { side, subject, ports, mayBeApart, addsDns } = denying
+  const { side, selectedEnd, ports, mayBeApart, addsDns } = denying
   const lookupRules = writeDnsLookupRules(denying, context)
   const lacksOnlyLookup = lookupRules.length > 0 && hasRuleForName(denying, context)
 
   function peersIn(namespace: string): PeerList | undefined {
-    const homeNamespace = namespace === CLUSTER_WIDE || mayBeApart ? undefined : subject.namespace
+    const homeNamespace = namespace === CLUSTER_WIDE || mayBeApart ? undefined : selectedEnd.namespace
     return writeCiliumPeers(denying, homeNamespace, context.cluster)
   }
 
@@ -60,7 +60,7 @@ export function createCiliumWriter(denying: DenyingSide, context: EditContext): 
     addRule: indexed => addCiliumRules(indexed, side, newRulesIn(indexed.namespace)),
     writeSpec: pods => ({
       endpointSelector: writePodSelector(withoutDroppedLabels(pods)),
-      [side]: newRulesIn(subject.namespace),
+      [side]: newRulesIn(selectedEnd.namespace),
     }),
   }
 }
@@ -101,7 +101,7 @@ export function writeDnsLookupRules(denying: DenyingSide, context: EditContext):
   const name = dialedDnsName(denying)
   if (name === undefined) return []
   const patterns = context.evaluator
-    .policies('egress', denying.subject)
+    .policies('egress', denying.selectedEnd)
     .flatMap(({ indexed, selects }) => (selects === true ? dnsLookupsOfPolicy(indexed) : []))
   if (patterns.some(pattern => matchDomainPattern(pattern, name) === true)) return []
   // The first dns rule of a pod blocks every lookup that it does not match.
@@ -116,10 +116,10 @@ function writeDnsRule({ cluster }: EditContext, lookup?: Json): Json {
 }
 
 /** Whether a rule would allow the connection if Cilium knew the addresses of all names. */
-function hasRuleForName({ subject, peer, ports }: DenyingSide, { evaluator }: EditContext): boolean {
-  const certainPolicies = evaluator.policies('egress', subject).filter(({ selects }) => selects === true)
+function hasRuleForName({ selectedEnd, peer, ports }: DenyingSide, { evaluator }: EditContext): boolean {
+  const certainPolicies = evaluator.policies('egress', selectedEnd).filter(({ selects }) => selects === true)
   const rules = listAcceptingRules(certainPolicies, 'Egress').filter(
-    rule => matchPeers(rule, peer, { namespace: subject.namespace, api: 'cilium' }) === true,
+    rule => matchPeers(rule, peer, { namespace: selectedEnd.namespace, api: 'cilium' }) === true,
   )
   return ports.every(({ protocol, port }) => rules.some(rule => opensPort(rule, protocol, port)))
 }

@@ -17,16 +17,18 @@ import type { EditContext } from './writer.ts'
 const isNetworkPolicy = ({ policy }: IndexedPolicy): boolean => !policy.extension
 
 /** The NetworkPolicies that isolate the subject, and then the others of its namespace. */
-function listNeighbors({ side, subject }: DenyingSide, { evaluator }: EditContext): IndexedPolicy[][] {
+function listNeighbors({ side, selectedEnd }: DenyingSide, { evaluator }: EditContext): IndexedPolicy[][] {
   const selecting = evaluator
-    .policies(side, subject)
+    .policies(side, selectedEnd)
     .flatMap(({ indexed, selects }) => (selects === true ? indexed : []))
-  return [selecting, evaluator.index.inNamespace(subject.namespace)].map(policies => policies.filter(isNetworkPolicy))
+  return [selecting, evaluator.index.inNamespace(selectedEnd.namespace)].map(policies =>
+    policies.filter(isNetworkPolicy),
+  )
 }
 
 /** Chooses the labels of a peer: those of a rule for the same pods, or else those of the peer's own policy. */
 export function choosePeerLabels(pod: PodEndpoint, denying: DenyingSide, context: EditContext): PodChoice {
-  const { namespace } = denying.subject
+  const { namespace } = denying.selectedEnd
   const inRules = listNeighbors(denying, context)
     .flat()
     .flatMap(({ policy }) => allPolicyRules(policy).flatMap(({ peers }) => peers))
@@ -35,7 +37,7 @@ export function choosePeerLabels(pod: PodEndpoint, denying: DenyingSide, context
 }
 
 /** Chooses the labels for the selector of a new policy, which include `required`. */
-export const chooseSubjectLabels = (pod: PodEndpoint, context: EditContext, required?: Labels): PodChoice =>
+export const chooseSelectedLabels = (pod: PodEndpoint, context: EditContext, required?: Labels): PodChoice =>
   chooseLabelsLike(listPolicySelectors(pod, context), pod, context.cluster, required)
 
 const listPolicySelectors = ({ namespace }: PodEndpoint, { evaluator }: EditContext): LabelSelector[] =>
@@ -90,8 +92,8 @@ const listWrittenPorts = (policies: readonly IndexedPolicy[]): PolicyPort[] =>
     .flatMap(rule => (isRuleForDns(rule, 'UDP') ? [] : rule.ports))
 
 /** The name of the port in the destination's containers. */
-function findPortName({ protocol, port }: NeededPort, { side, subject, peer }: DenyingSide): string | undefined {
-  const destination = side === 'egress' ? peer : subject
+function findPortName({ protocol, port }: NeededPort, { side, selectedEnd, peer }: DenyingSide): string | undefined {
+  const destination = side === 'egress' ? peer : selectedEnd
   if (destination.type === 'address' || !destination.workload || destination.hostNetwork) return undefined
   return destination.ports.find(declared => declared.protocol === protocol && declared.port === port)?.name
 }

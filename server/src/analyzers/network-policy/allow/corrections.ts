@@ -7,8 +7,8 @@ import { selectsLabels } from '../../../objects/selectors.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { findRuleCorrections, haveEvidence, type RuleCorrection } from '../diagnosis/corrections.ts'
 import { withoutTypo } from '../diagnosis/label-typo.ts'
-import type { SubjectMistake } from '../diagnosis/subject.ts'
-import { diagnoseSubject } from '../diagnosis/subject.ts'
+import type { PolicySelectorMistake } from '../diagnosis/policy-selector.ts'
+import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { correctTypoFix, selectWorkloadFixes, spareSelectorsFixes } from '../lint/selector-fixes.ts'
@@ -32,17 +32,19 @@ export function findSideCorrection(
   { evaluator, cluster }: EditContext,
 ): SideCorrection | undefined {
   const context = createContextOfEvaluator(evaluator, cluster)
-  const { side, subject } = denying
+  const { side, selectedEnd } = denying
   const selecting = evaluator
-    .policies(side, subject)
+    .policies(side, selectedEnd)
     .flatMap(({ indexed, selects }) => (selects === true ? indexed : []))
   const inCluster = ({ policy, object }: IndexedPolicy) => ({ ...context, policy, object })
   for (const indexed of selecting) {
     const correction = correctRule(denying, indexed, inCluster(indexed))
     if (correction) return correction
   }
-  for (const indexed of evaluator.index.inNamespace(subject.namespace)) {
-    const correction = selecting.includes(indexed) ? undefined : correctSubject(denying, indexed, inCluster(indexed))
+  for (const indexed of evaluator.index.inNamespace(selectedEnd.namespace)) {
+    const correction = selecting.includes(indexed)
+      ? undefined
+      : correctPolicySelector(denying, indexed, inCluster(indexed))
     if (correction) return correction
   }
   return undefined
@@ -53,8 +55,8 @@ function correctRule(
   indexed: IndexedPolicy,
   context: PolicyInCluster,
 ): SideCorrection | undefined {
-  const { side, subject, peer, ports } = denying
-  const ends = { otherEnd: peer, destination: side === 'egress' ? peer : subject }
+  const { side, selectedEnd, peer, ports } = denying
+  const ends = { otherEnd: peer, destination: side === 'egress' ? peer : selectedEnd }
   const corrections = indexed.policy[side]
     .flatMap(rule => ports.map(port => findRuleCorrections(rule, { ...ends, port }, context)))
     .find(ofRule => haveEvidence(ofRule, ['warning', 'connection']))
@@ -83,14 +85,14 @@ const closesOnlyPort = ({ before }: ConnectionChange, { part }: RuleCorrection):
   'port' in part && before.every(({ first, last }) => first === part.port && last === part.port)
 
 /** The policy then isolates the pods. If that closes a connection, the edit is left to the quick fix of `check`. */
-function correctSubject(
-  { subject, side }: DenyingSide,
+function correctPolicySelector(
+  { selectedEnd, side }: DenyingSide,
   indexed: IndexedPolicy,
   context: PolicyInCluster,
 ): SideCorrection | undefined {
   const { policy, object, title } = indexed
-  const mistake = policy[side].length > 0 ? diagnoseSubject(context) : undefined
-  const fix = mistake && planSubjectFix(mistake, policy.podSelector, subject)
+  const mistake = policy[side].length > 0 ? diagnosePolicySelector(context) : undefined
+  const fix = mistake && planSelectorFix(mistake, policy.podSelector, selectedEnd)
   if (!fix) return undefined
   const place = `NetworkPolicy ${title}`
   return {
@@ -106,7 +108,11 @@ function correctSubject(
 }
 
 /** The quick fix of a warning about a policy's own selector, if that was written for this pod. */
-function planSubjectFix(mistake: SubjectMistake, selector: LabelSelector, pod: PodEndpoint): FixPlan | undefined {
+function planSelectorFix(
+  mistake: PolicySelectorMistake,
+  selector: LabelSelector,
+  pod: PodEndpoint,
+): FixPlan | undefined {
   if (mistake.type === 'added-label') return spareSelectorsFixes(mistake.addedBy)[0]
   if (mistake.type !== 'pod-typo')
     return mistake.workload === pod.workload ? selectWorkloadFixes(selector, mistake.workload)[0] : undefined

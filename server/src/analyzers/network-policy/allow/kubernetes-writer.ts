@@ -14,10 +14,10 @@ import { type DenyingSide, ENDS } from './sides.ts'
 import { type EditContext, isOnlyForPeer, isOnlyForPorts, type PolicyWriter } from './writer.ts'
 
 export function createKubernetesWriter(denying: DenyingSide, context: EditContext): PolicyWriter {
-  const { side, subject, ports, addsDns } = denying
+  const { side, selectedEnd, ports, addsDns } = denying
   const direction = directionOfSide(side)
   const isolatingObjects = context.evaluator
-    .policies(side, subject)
+    .policies(side, selectedEnd)
     .flatMap(({ indexed, isolates }) => (isolates ? indexed.object : []))
   const addedLabels = new Map(isolatingObjects.flatMap(object => [...labelsAddedToSelectors(object)]))
   const peer = writePeer(denying, context, addedLabels)
@@ -43,11 +43,11 @@ export function createKubernetesWriter(denying: DenyingSide, context: EditContex
 
 /** undefined if only a rule for all peers can match, because no file shows the address. */
 function writePeer(denying: DenyingSide, context: EditContext, addedLabels: Labels): Json | undefined {
-  const { subject, peer, mayBeApart } = denying
+  const { selectedEnd, peer, mayBeApart } = denying
   if (peer.type === 'address') return peer.ip && { ipBlock: { cidr: writeSingleAddressCidr(peer.ip) } }
   if (peer.hostNetwork) return undefined
   const podSelector = writePeerSelector(peer, choosePeerLabels(peer, denying, context), addedLabels)
-  if (peer.namespace === subject.namespace && !mayBeApart) return { podSelector }
+  if (peer.namespace === selectedEnd.namespace && !mayBeApart) return { podSelector }
   const namespaceSelector = { matchLabels: { [NAMESPACE_NAME_LABEL]: peer.namespace } }
   return lacksLabels(peer) ? { namespaceSelector } : { namespaceSelector, podSelector }
 }

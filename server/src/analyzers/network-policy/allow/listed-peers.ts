@@ -14,16 +14,17 @@ import type { EditContext } from './writer.ts'
 
 /** The first such rule of the NetworkPolicies that isolate one end. */
 export function findListedPeerEdit(denying: DenyingSide, context: EditContext): SideEdit | undefined {
-  const { side, subject, peer, ports } = denying
-  if (peer.type === 'address' || peer.hostNetwork || peer.isNamespaceUnknown !== subject.isNamespaceUnknown)
+  const { side, selectedEnd, peer, ports } = denying
+  if (peer.type === 'address' || peer.hostNetwork || peer.isNamespaceUnknown !== selectedEnd.isNamespaceUnknown)
     return undefined
   const hasPorts = (rule: NetworkPolicyRule) =>
-    ports.every(({ protocol, port }) => opensPort(rule, protocol, port, side === 'egress' ? peer : subject))
+    ports.every(({ protocol, port }) => opensPort(rule, protocol, port, side === 'egress' ? peer : selectedEnd))
   const pods = choosePeerLabels(peer, denying, context)
-  for (const { indexed, selects } of context.evaluator.policies(side, subject)) {
+  for (const { indexed, selects } of context.evaluator.policies(side, selectedEnd)) {
     if (selects !== true || indexed.policy.extension) continue
     for (const rule of indexed.policy[side].filter(hasPorts)) {
-      const change = peer.namespace === subject.namespace ? addPods(rule, peer, pods) : addNamespace(rule, peer, pods)
+      const change =
+        peer.namespace === selectedEnd.namespace ? addPods(rule, peer, pods) : addNamespace(rule, peer, pods)
       const place = `the list of ${side} ${networkRuleLabel(rule)} of NetworkPolicy ${indexed.title}`
       if (change) return { place, edit: { object: indexed.object, changes: [change] } }
     }

@@ -32,13 +32,17 @@ export function findMissingDns(
   const isNeeded = needed.isByName || isCalledInSettings(needed, context) || (egress && causesWarning(egress, context))
   if (!isNeeded) return undefined
   const dns = { peer: DNS_POD, ports: DNS_PORTS, denials: [], isPeerNamespaceGiven: true, mayBeApart: false }
-  return { side: 'egress', subject: from, ...dns }
+  return { side: 'egress', selectedEnd: from, ...dns }
 }
 
 /** A corrected selector makes its policy apply to the client, including that policy's rule for DNS. */
-export const editsPolicyWithDns = ({ edits }: Remedy, { subject }: DenyingSide, { evaluator }: EditContext): boolean =>
+export const editsPolicyWithDns = (
+  { edits }: Remedy,
+  { selectedEnd }: DenyingSide,
+  { evaluator }: EditContext,
+): boolean =>
   evaluator.index
-    .inNamespace(subject.namespace)
+    .inNamespace(selectedEnd.namespace)
     .filter(({ object }) => edits.some(edit => 'object' in edit && edit.object === object))
     .some(({ policy }) => policy.egress.some(rule => isRuleForDns(rule, 'UDP')))
 
@@ -57,6 +61,6 @@ function causesWarning(egress: DenyingSide, context: EditContext): boolean {
   const edit = listSideEdits(egress, context)[0]?.edit
   const changedObject = edit && 'object' in edit ? edit.object : undefined
   return !context.evaluator
-    .policies('egress', egress.subject)
+    .policies('egress', egress.selectedEnd)
     .some(({ indexed }) => indexed.object === changedObject && indexed.policy.egress.some(needsNames))
 }

@@ -8,7 +8,7 @@ import { SIDES } from '../evaluate/selection.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
 import { indexPolicyPlaces } from '../policy-places.ts'
-import { formatRequestWithLabels, whySubjectIsUnknown } from './ask-with-labels.ts'
+import { formatRequestWithLabels, whySelectedEndIsUnknown } from './ask-with-labels.ts'
 import { editsPolicyWithDns, findMissingDns } from './missing-dns.ts'
 import { listNeededConnections, type NeededConnection } from './needed.ts'
 import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
@@ -53,7 +53,7 @@ function findObstacle(
 ): Pick<Obstacle, 'remedies' | 'reason'> | undefined {
   const { evaluator } = context
   const sides = findDenyingSides(needed, evaluator)
-  const refusal = describeDenyingRule(sides, ['Admin', 'NetworkPolicy']) ?? whySubjectIsUnknown(needed, evaluator)
+  const refusal = describeDenyingRule(sides, ['Admin', 'NetworkPolicy']) ?? whySelectedEndIsUnknown(needed, evaluator)
   if (refusal !== undefined) return { remedies: [], reason: refusal }
   if (sides.length === 0) return undefined
   const missingFact = whyRuleIsUnwritable(needed, sides)
@@ -63,7 +63,7 @@ function findObstacle(
   )
   if (missingFact !== undefined) return { remedies: corrections, reason: missingFact }
   // Without the labels of a peer, there is no exact edit.
-  const unlabeledSides = SIDES.filter(side => lacksLabels(needed[ENDS[side].subject]))
+  const unlabeledSides = SIDES.filter(side => lacksLabels(needed[ENDS[side].selectedEnd]))
   const whyInexact = unlabeledSides.length > 0 ? formatRequestWithLabels(needed, unlabeledSides, evaluator) : undefined
   return {
     remedies: [
@@ -76,9 +76,9 @@ function findObstacle(
   }
 }
 
-const toObstacleSide = ({ side, subject, peer }: DenyingSide): ObstacleSide => ({
+const toObstacleSide = ({ side, selectedEnd, peer }: DenyingSide): ObstacleSide => ({
   side,
-  subject: subject.workload?.object,
+  selectedEnd: selectedEnd.workload?.object,
   peer:
     peer.type === 'pod'
       ? { type: 'pod', workload: peer.workload?.object }

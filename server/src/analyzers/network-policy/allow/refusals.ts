@@ -33,7 +33,7 @@ export function whyRuleIsUnwritable(
   if (ports.length === 0) return `No file shows a port of ${to.title}. Add one to the request`
   if (to.type === 'pod' && to.targetPort !== undefined)
     return `No file shows which port of its pods ${to.title} forwards to`
-  const unlabeled = sides.flatMap(({ subject, peer }) => [subject, peer]).find(isWorkloadWithoutLabels)
+  const unlabeled = sides.flatMap(({ selectedEnd, peer }) => [selectedEnd, peer]).find(isWorkloadWithoutLabels)
   if (unlabeled) return `The pods of ${unlabeled.title} have no labels. Add a label, so that a policy can select them`
   if (sides.some(lacksPeerNamespace)) return 'The files do not name the namespace of one end. Add it to the request'
   return undefined
@@ -42,8 +42,8 @@ export function whyRuleIsUnwritable(
 const isWorkloadWithoutLabels = (end: Endpoint): boolean =>
   end.type === 'pod' && end.workload?.labels.size === 0 && !end.hostNetwork
 
-function lacksPeerNamespace({ subject, peer, isPeerNamespaceGiven }: DenyingSide): boolean {
+function lacksPeerNamespace({ selectedEnd, peer, isPeerNamespaceGiven }: DenyingSide): boolean {
   if (peer.type === 'address') return false
   if (lacksLabels(peer)) return !isPeerNamespaceGiven
-  return peer.namespace === FILES_NAMESPACE && subject.namespace !== FILES_NAMESPACE
+  return peer.namespace === FILES_NAMESPACE && selectedEnd.namespace !== FILES_NAMESPACE
 }

@@ -81,7 +81,7 @@ export function listRemediesWithDns(
   const sidesWithDns = sides.map(side => ({ ...side, addsDns: side.side === 'egress' }))
   return usualRemedies(needed, sidesWithDns, context).map(remedy => ({
     ...remedy,
-    title: `${remedy.title}. Also allow DNS for ${dns.subject.title}`,
+    title: `${remedy.title}. Also allow DNS for ${dns.selectedEnd.title}`,
     isConnectionStated: onlyOpensDns,
   }))
 }
@@ -91,7 +91,7 @@ export function withDnsEdit(remedy: Remedy, dns: DenyingSide, context: EditConte
   const dnsEdits = listExactEdits(dns, context).slice(0, 1)
   return {
     ...remedy,
-    title: `${remedy.title}. Also allow DNS for ${dns.subject.title} in ${placesInWords(dnsEdits)}`,
+    title: `${remedy.title}. Also allow DNS for ${dns.selectedEnd.title} in ${placesInWords(dnsEdits)}`,
     edits: [...remedy.edits, ...dnsEdits.map(({ edit }) => edit)],
     isConnectionStated: onlyOpensDns,
   }

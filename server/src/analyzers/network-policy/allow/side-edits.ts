@@ -11,13 +11,13 @@ import { ACCOUNT_KEY } from '../cilium/labels.ts'
 import { isDnsPort, isRuleForDns } from '../dns.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
-import { matchSubject, type SelectedPolicy, selectPolicies } from '../evaluate/selection.ts'
+import { matchPolicySelector, type SelectedPolicy, selectPolicies } from '../evaluate/selection.ts'
 import { endpointOfWorkload } from '../explain/resolve-ends.ts'
 import { policyApiOf } from '../kinds.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import { needsCiliumRule } from './cilium-peers.ts'
 import { createCiliumWriter } from './cilium-writer.ts'
-import { chooseSubjectLabels } from './conventions.ts'
+import { chooseSelectedLabels } from './conventions.ts'
 import { createKubernetesWriter } from './kubernetes-writer.ts'
 import { lacksLabels } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
@@ -33,15 +33,17 @@ export interface SideEdit {
 
 /** From the shortest edit to a new policy. A policy is only changed if it selects no other workload. */
 export function listSideEdits(denying: DenyingSide, context: EditContext): SideEdit[] {
-  const { side, subject } = denying
+  const { side, selectedEnd } = denying
   const { evaluator, cluster } = context
-  const isolatingPolicies = asWritten(evaluator.policies(side, subject).filter(({ isolates }) => isolates))
+  const isolatingPolicies = asWritten(evaluator.policies(side, selectedEnd).filter(({ isolates }) => isolates))
   const isCiliumRequired = evaluator.index.isCilium && needsCiliumRule(denying)
   const prefersCilium = isCiliumRequired || isolatingPolicies.some(isCiliumPolicy)
   // The pod is already isolated, so a policy of Cilium for its other direction can also get the rule.
-  const ciliumPolicies = prefersCilium ? asWritten(selectPolicies(subject, evaluator.index)).filter(isCiliumPolicy) : []
+  const ciliumPolicies = prefersCilium
+    ? asWritten(selectPolicies(selectedEnd, evaluator.index)).filter(isCiliumPolicy)
+    : []
   const policies = [...new Set([...isolatingPolicies, ...ciliumPolicies])]
-  const dedicatedPolicies = policies.filter(policy => isDedicated(policy, subject, cluster))
+  const dedicatedPolicies = policies.filter(policy => isDedicated(policy, selectedEnd, cluster))
 
   const ciliumWriter = createCiliumWriter(denying, context)
   const kubernetesWriter = createKubernetesWriter(denying, context)
@@ -54,9 +56,9 @@ export function listSideEdits(denying: DenyingSide, context: EditContext): SideE
     })
 
   const { apiVersion, kind, writeSpec } = prefersCilium ? ciliumWriter : kubernetesWriter
-  const metadata = { name: nameNewPolicy(denying, context), namespace: subject.namespace }
-  const spec = writeSpec(chooseSubjectLabels(subject, context, labelsOfIsolatedPods(isolatingPolicies)))
-  const near = neighborsOf(subject, [...new Set([...dedicatedPolicies, ...policies])], cluster)
+  const metadata = { name: nameNewPolicy(denying, context), namespace: selectedEnd.namespace }
+  const spec = writeSpec(chooseSelectedLabels(selectedEnd, context, labelsOfIsolatedPods(isolatingPolicies)))
+  const near = neighborsOf(selectedEnd, [...new Set([...dedicatedPolicies, ...policies])], cluster)
   return [
     ...changedPolicies,
     { place: `a new ${kind}`, edit: { values: [{ apiVersion, kind, metadata, spec }], near } },
@@ -76,7 +78,9 @@ function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: Manifest
   const workloads = isClusterWide ? cluster.workloads : cluster.workloadsIn(pod.namespace)
   const otherWorkloads = workloads.filter(workload => workload !== pod.workload)
   if (!extension) return !otherWorkloads.some(({ labels }) => selectsLabels(podSelector, labels))
-  return !otherWorkloads.some(workload => holdsAsWritten(matchSubject(indexed, endpointOfWorkload(workload, cluster))))
+  return !otherWorkloads.some(workload =>
+    holdsAsWritten(matchPolicySelector(indexed, endpointOfWorkload(workload, cluster))),
+  )
 }
 
 /**
@@ -139,9 +143,9 @@ function originOf({ workload, namespace }: PodEndpoint, { gaps }: ManifestCluste
   return installers.size === 1 ? [...installers][0] : undefined
 }
 
-function nameNewPolicy({ side, subject, peer }: DenyingSide, { evaluator }: EditContext): string {
-  const takenNames = new Set(evaluator.index.around(subject.namespace).map(({ policy }) => policy.metadata.name))
-  return pickUnusedName([shortName(subject), ENDS[side].peer, shortName(peer)], name => takenNames.has(name))
+function nameNewPolicy({ side, selectedEnd, peer }: DenyingSide, { evaluator }: EditContext): string {
+  const takenNames = new Set(evaluator.index.around(selectedEnd.namespace).map(({ policy }) => policy.metadata.name))
+  return pickUnusedName([shortName(selectedEnd), ENDS[side].peer, shortName(peer)], name => takenNames.has(name))
 }
 
 function shortName(end: Endpoint): string {

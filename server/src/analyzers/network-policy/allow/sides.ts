@@ -12,7 +12,7 @@ import type { NeededConnection, NeededPort } from './needed.ts'
 export interface DenyingSide {
   side: TrafficSide
   /** The pods that these policies select. */
-  subject: PodEndpoint
+  selectedEnd: PodEndpoint
   peer: Endpoint
   ports: NeededPort[]
   /** Why it denies them. */
@@ -26,8 +26,8 @@ export interface DenyingSide {
 
 /** The ends of a connection that are the subject and the peer of each side. */
 export const ENDS = {
-  egress: { subject: 'from', peer: 'to' },
-  ingress: { subject: 'to', peer: 'from' },
+  egress: { selectedEnd: 'from', peer: 'to' },
+  ingress: { selectedEnd: 'to', peer: 'from' },
 } as const
 
 export function findDenyingSides(needed: NeededConnection, evaluator: Evaluator): DenyingSide[] {
@@ -39,8 +39,8 @@ export function findDenyingSides(needed: NeededConnection, evaluator: Evaluator)
 
 function findDenial(side: TrafficSide, needed: NeededConnection, evaluator: Evaluator): DenyingSide | undefined {
   const ends = ENDS[side]
-  const [subject, peer] = [needed[ends.subject], needed[ends.peer]]
-  if (subject.type === 'address') return undefined
+  const [selectedEnd, peer] = [needed[ends.selectedEnd], needed[ends.peer]]
+  if (selectedEnd.type === 'address') return undefined
   const decision = evaluator.side(side, needed.from, needed.to)
   const allowedRanges = allowedPortsAsWritten(decision)
   const ports = needed.ports.filter(port => !allowedRanges.some(range => includesPort(range, port)))
@@ -51,8 +51,8 @@ function findDenial(side: TrafficSide, needed: NeededConnection, evaluator: Eval
   const denials = listDenialReasons(decision, subtractPorts(EVERY_PORT, deniedRanges))
   const isPeerNamespaceGiven = hasNamespace(needed.request[ends.peer])
   const mayBeApart =
-    peer.type === 'pod' && !peer.workload && isPeerNamespaceGiven && !hasNamespace(needed.request[ends.subject])
-  return { side, subject, peer, ports, denials, isPeerNamespaceGiven, mayBeApart }
+    peer.type === 'pod' && !peer.workload && isPeerNamespaceGiven && !hasNamespace(needed.request[ends.selectedEnd])
+  return { side, selectedEnd, peer, ports, denials, isPeerNamespaceGiven, mayBeApart }
 }
 
 const hasNamespace = (end: End): boolean => 'namespace' in end && !!end.namespace

@@ -34,11 +34,11 @@ export interface PolicyWriter {
 export const isOnlyForPeer = (
   rule: NetworkPolicyRule,
   policy: IndexedPolicy,
-  { subject, peer }: DenyingSide,
+  { selectedEnd, peer }: DenyingSide,
 ): boolean =>
   rule.peers.length === 1 &&
   rule.ports.length > 0 &&
-  matchPeers(rule, peer, { namespace: subject.namespace, api: policy.api }) === true
+  matchPeers(rule, peer, { namespace: selectedEnd.namespace, api: policy.api }) === true
 
 /** Whether the rule lists peers, and has exactly these ports. */
 export function isOnlyForPorts(rule: NetworkPolicyRule, ports: readonly NeededPort[]): boolean {

@@ -43,7 +43,7 @@ export function readCiliumPolicies(object: KubernetesObject, cluster: Context['c
 function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
   const [written, ofNodes] = [spec.struct('endpointSelector'), spec.struct('nodeSelector')]
   const selector = written ? readLabelSelector(written) : createEmptySelector((ofNodes ?? spec).path)
-  const subject = splitEndpointSelector(context.isClusterWide ? selector : withoutOverwritten(selector))
+  const selectedEnd = splitEndpointSelector(context.isClusterWide ? selector : withoutOverwritten(selector))
   const rules = SECTIONS.flatMap(section =>
     spec.structs(section.key).flatMap((rule, index) => readRules(rule, index, section, context)),
   )
@@ -54,15 +54,15 @@ function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
   )
   const open = isOpen || spec.incomplete()
   const selectsPods =
-    subject.entity === undefined && !ofNodes && (written !== undefined || !isOpen || dependsOnTemplate(false))
+    selectedEnd.entity === undefined && !ofNodes && (written !== undefined || !isOpen || dependsOnTemplate(false))
   return {
-    ...{ podSelector: subject.podSelector, podSelectorGiven: true, policyTypes: [] },
+    ...{ podSelector: selectedEnd.podSelector, podSelectorGiven: true, policyTypes: [] },
     ...{ ingress: inDirection('Ingress'), egress: inDirection('Egress'), open },
     incomplete: open || selector.incomplete || rules.some(rule => rule.incomplete),
     extension: {
       tier: 'NetworkPolicy' as const,
-      namespaceSelector: subject.namespaceSelector,
-      when: allHold([subject.when, selectsPods]),
+      namespaceSelector: selectedEnd.namespaceSelector,
+      when: allHold([selectedEnd.when, selectsPods]),
       isolates,
       isForNodes: ofNodes !== undefined,
     },

@@ -7,7 +7,7 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isRuleForDns } from '../dns.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, dnsLookupsOfPolicy, type IndexedPolicy, type PolicyIndex } from '../evaluate/policies.ts'
-import { matchSubject } from '../evaluate/selection.ts'
+import { matchPolicySelector } from '../evaluate/selection.ts'
 import { createOpenSamplePod } from '../lint/sample-ends.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import { type ClusterContext, runningPodOfWorkload } from '../pod-policies.ts'
@@ -79,19 +79,19 @@ function listSelectedPods(indexed: IndexedPolicy, context: ClusterContext): PodE
   const knownPods = (isClusterWide ? cluster.workloads : cluster.workloadsIn(indexed.namespace))
     .filter(({ hostNetwork, incomplete }) => !hostNetwork && !incomplete)
     .map(workload => runningPodOfWorkload(workload, context))
-    .filter(pod => matchSubject(indexed, pod) === true)
+    .filter(pod => matchPolicySelector(indexed, pod) === true)
   if (knownPods.length > 0) return knownPods
   const samplePod = isClusterWide
     ? createOpenSamplePod({ podSelector, namespaceSelector: extension?.namespaceSelector }, cluster)
     : createOpenSamplePod({ podSelector }, cluster, indexed.namespace)
-  return matchSubject(indexed, samplePod) === false ? [] : [samplePod]
+  return matchPolicySelector(indexed, samplePod) === false ? [] : [samplePod]
 }
 
 /** Whether a policy may select a pod of `policyOfPod`. A policy that names no namespace can be applied to any. */
 function maySelect(indexed: IndexedPolicy, pod: PodEndpoint, policyOfPod: IndexedPolicy): boolean {
   const isPodAnywhere = isNamespaceOpen(policyOfPod) && (policyOfPod.namespace !== CLUSTER_WIDE || !pod.workload)
   const mayShareNamespace = indexed.namespace === pod.namespace || isNamespaceOpen(indexed) || isPodAnywhere
-  return mayShareNamespace && matchSubject(indexed, pod) !== false
+  return mayShareNamespace && matchPolicySelector(indexed, pod) !== false
 }
 
 const isNamespaceOpen = ({ namespace, policy }: IndexedPolicy): boolean =>

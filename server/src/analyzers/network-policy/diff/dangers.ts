@@ -34,7 +34,7 @@ export interface RowWithAddresses extends Row {
 
 /** The changes on one side of a subject. */
 interface SideChanges {
-  subject: EndClass
+  selectedEnd: EndClass
   side: TrafficSide
   rows: readonly RowWithAddresses[]
   /** The rows that open a port. */
@@ -58,22 +58,24 @@ const DANGERS: readonly Danger[] = [
 
 /** Maps each dangerous row to the text of its danger. */
 export function* findDangers(rows: readonly RowWithAddresses[], context: DangerContext): Task<Map<Row, string>> {
-  const dangerousRows = yield* flatMapTask([...groupBy(rows, ({ subject }) => subject)], ([subject, ofSubject]) =>
-    SIDES.flatMap(side => {
-      const ofSide = ofSubject.filter(({ change }) => change.side === side)
-      const opening = ofSide.filter(({ change }) => change.after.length > 0)
-      if (!opening[0] || !isExistingSubject(opening[0], context)) return []
-      return DANGERS.filter(({ sides }) => sides.includes(side)).flatMap(({ text, findRows }) =>
-        findRows({ subject, side, rows: ofSide, opening }, context).map(row => [row, text] as const),
-      )
-    }),
+  const dangerousRows = yield* flatMapTask(
+    [...groupBy(rows, ({ selectedEnd }) => selectedEnd)],
+    ([selectedEnd, ofSelectedEnd]) =>
+      SIDES.flatMap(side => {
+        const ofSide = ofSelectedEnd.filter(({ change }) => change.side === side)
+        const opening = ofSide.filter(({ change }) => change.after.length > 0)
+        if (!opening[0] || !isExistingSelectedEnd(opening[0], context)) return []
+        return DANGERS.filter(({ sides }) => sides.includes(side)).flatMap(({ text, findRows }) =>
+          findRows({ selectedEnd, side, rows: ofSide, opening }, context).map(row => [row, text] as const),
+        )
+      }),
   )
   return new Map(dangerousRows.toReversed())
 }
 
 /** Pods that no file shows count as existing, because their workloads may be in another repository. */
-function isExistingSubject(row: Row, context: DangerContext): boolean {
-  const { members } = row.subject
+function isExistingSelectedEnd(row: Row, context: DangerContext): boolean {
+  const { members } = row.selectedEnd
   if (members.some(({ pod }) => pod.workload)) return true
   if (members.every(({ pod }) => context.removedNamespaces.has(pod.namespace))) return false
   return (
@@ -95,7 +97,7 @@ function isOnlyInTemplates(row: Row, context: DangerContext): boolean {
  */
 function isNamedAfterLosingPolicies(row: Row, context: DangerContext): boolean {
   const { inNamespace, ofOtherKinds } = context.before.evaluator.index
-  const isNewlyNamed = row.subject.members.every(
+  const isNewlyNamed = row.selectedEnd.members.every(
     ({ namedBy }) => namedBy && !inNamespace(namedBy.namespace).includes(namedBy) && !ofOtherKinds.includes(namedBy),
   )
   if (!isNewlyNamed) return false
@@ -141,15 +143,15 @@ function findInternetRows(changes: SideChanges, context: DangerContext): readonl
 
 /** Lists the allowed ports of each address group. The rows override the policies as written, so uncertain changes count. */
 function listAddressPorts(
-  { subject, side, rows }: SideChanges,
+  { selectedEnd, side, rows }: SideChanges,
   context: DangerContext,
 ): (Versions<PortSet<unknown>> & { group: AddressGroup })[] {
   const changeByGroup = new Map(rows.flatMap(({ groups, change }) => groups.map(group => [groupKey(group), change])))
-  const policies = VERSIONS.flatMap(version => context[version].evaluator.policies(side, subject[version]))
+  const policies = VERSIONS.flatMap(version => context[version].evaluator.policies(side, selectedEnd[version]))
   return groupOutsideAddresses(policies, side, context).map(group => {
     const change = changeByGroup.get(groupKey(group))
     const [closed, opened] = [toPortSet(change?.before ?? []), toPortSet(change?.after ?? [])]
-    const decision = decideBothSides(subject.before, side, group.example, context.before.evaluator)[side]
+    const decision = decideBothSides(selectedEnd.before, side, group.example, context.before.evaluator)[side]
     const before = subtractPorts(allowedPortsAsWritten(decision), opened)
     return { group, before, after: unionOfPorts([...subtractPorts(before, closed), ...opened]) }
   })
@@ -179,10 +181,10 @@ function findMetadataRows({ opening }: SideChanges): readonly Row[] {
 }
 
 /** Finds the rows that open an isolated subject to every pod: on all ports, or on a port that only selected pods could use. */
-function findEveryPodRows({ subject, opening }: SideChanges, context: DangerContext): readonly Row[] {
+function findEveryPodRows({ selectedEnd, opening }: SideChanges, context: DangerContext): readonly Row[] {
   const candidates = opening.filter(({ pods }) => pods.length > 0)
   if (!candidates[0] || isolatingIn('before', candidates[0], context).length === 0) return []
-  const admitted = mapVersions(version => listAdmittedPorts(subject, version, context))
+  const admitted = mapVersions(version => listAdmittedPorts(selectedEnd, version, context))
   const forEveryPod = mapVersions(version => admitted[version].reduce(intersectPorts, EVERY_PORT))
   const gained = subtractPorts(forEveryPod.after, forEveryPod.before)
   const isOnAllPorts = ALL_PORTS_TESTS.some(test => test(forEveryPod.after) && !test(forEveryPod.before))
@@ -194,10 +196,10 @@ function findEveryPodRows({ subject, opening }: SideChanges, context: DangerCont
 }
 
 /** Lists the distinct port sets on which the subject admits other pods. Selectors do not apply to peers with hostNetwork. */
-function listAdmittedPorts(subject: EndClass, version: Version, { views }: DangerContext): PortSet<unknown>[] {
+function listAdmittedPorts(selectedEnd: EndClass, version: Version, { views }: DangerContext): PortSet<unknown>[] {
   const { ends, evaluator } = views[version]()
   const peers = ends.map(end => end[version]).filter(({ hostNetwork }) => !hostNetwork)
-  const decisions = new Set(peers.map(peer => evaluator.side('ingress', peer, subject[version])))
+  const decisions = new Set(peers.map(peer => evaluator.side('ingress', peer, selectedEnd[version])))
   return [...decisions].filter(({ why }) => why !== 'loopback').map(allowedPortsAsWritten)
 }
 

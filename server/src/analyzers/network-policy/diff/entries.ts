@@ -65,8 +65,8 @@ export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): T
       isolation,
     ])
   })
-  const bySubject = groupBy(explained, row => `${changeKey(row)} ${numberOf(row.subject)}`)
-  const joined = Array.from(bySubject.values(), alike => {
+  const bySelectedEnd = groupBy(explained, row => `${changeKey(row)} ${numberOf(row.selectedEnd)}`)
+  const joined = Array.from(bySelectedEnd.values(), alike => {
     const [first] = alike as [ExplainedRow]
     const pods = alike.flatMap(row => row.pods).sort((a, b) => numberOf(a) - numberOf(b))
     const groups = alike.flatMap(({ addresses }) => addresses ?? [])
@@ -92,12 +92,12 @@ function explainRows(rows: readonly Row[], context: Context, numberOf: NumberOf)
       ),
     ),
   )
-  const bySubject = groupBy(rows, ({ subject }) => subject)
+  const bySelectedEnd = groupBy(rows, ({ selectedEnd }) => selectedEnd)
   return rows.flatMap(row => {
-    const { change, subject, pods } = row
+    const { change, selectedEnd, pods } = row
     const [suspect, ...more] = [
       ...change.suspects,
-      ...subject.suspects,
+      ...selectedEnd.suspects,
       ...(pods[0]?.suspects ?? []),
       ...influencesOn(change),
     ]
@@ -111,7 +111,8 @@ function explainRows(rows: readonly Row[], context: Context, numberOf: NumberOf)
       dependsOn: [...new Set([...change.dependsOn, ...context.gapsOf(row)])],
       isFromIsolation,
       isDeselected: isDeselected(row, context),
-      isIncidental: isUpToPlugin(row) && (isFromIsolation || isLikeNeighbors(row, bySubject.get(subject) ?? [])),
+      isIncidental:
+        isUpToPlugin(row) && (isFromIsolation || isLikeNeighbors(row, bySelectedEnd.get(selectedEnd) ?? [])),
     }
   })
 }
@@ -120,9 +121,9 @@ const isUpToPlugin = ({ change, pods }: Row): boolean =>
   change.dependsOn.length > 0 && pods.length > 0 && pods.every(({ after }) => after.hostNetwork)
 
 /** Whether the same changes for the pods without labels in the namespaces of the row's peers. */
-function isLikeNeighbors({ change, pods }: Row, rowsOfSubject: readonly Row[]): boolean {
+function isLikeNeighbors({ change, pods }: Row, rowsOfSelectedEnd: readonly Row[]): boolean {
   const namespaces = new Set(
-    rowsOfSubject
+    rowsOfSelectedEnd
       .filter(row => portsKey(row.change) === portsKey(change))
       .flatMap(row => row.pods.flatMap(({ members }) => members.filter(isWithoutLabels)))
       .map(({ pod }) => pod.namespace),
@@ -132,14 +133,14 @@ function isLikeNeighbors({ change, pods }: Row, rowsOfSubject: readonly Row[]): 
 
 /** The rows only differ in their subjects. */
 function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context): Entry | undefined {
-  const [{ change, causes, dependsOn, pods, danger, outside, subject, isolated, isDeselected, isIncidental }] =
+  const [{ change, causes, dependsOn, pods, danger, outside, selectedEnd, isolated, isDeselected, isIncidental }] =
     rows as [JoinedRow]
-  const [members, peers] = [rows.flatMap(row => row.subject.members), pods.flatMap(end => end.members)]
+  const [members, peers] = [rows.flatMap(row => row.selectedEnd.members), pods.flatMap(end => end.members)]
   // A pod always reaches itself.
   if (members.length * peers.length === 1 && members[0] === peers[0] && members[0]?.pod.podName !== undefined)
     return undefined
-  const [subjectEnd, peerEnd] = [namer.endOf(members), outside ?? namer.endOf(peers)]
-  const [from, to] = change.side === 'egress' ? [subjectEnd, peerEnd] : [peerEnd, subjectEnd]
+  const [selectedPodEnd, peerEnd] = [namer.endOf(members), outside ?? namer.endOf(peers)]
+  const [from, to] = change.side === 'egress' ? [selectedPodEnd, peerEnd] : [peerEnd, selectedPodEnd]
   const [clients, servers] = change.side === 'egress' ? [members, peers] : [peers, members]
   const brokenCalls = listBrokenCalls(clients, servers, change.before, context.after.cluster)
   return {
@@ -150,7 +151,7 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context):
     after: change.after,
     causes,
     // The entries of one isolation stay in one target.
-    owner: (isolated?.subject ?? subject).after.workload?.object,
+    owner: (isolated?.selectedEnd ?? selectedEnd).after.workload?.object,
     ...(isolated && { isolation: isolated.isolation }),
     ...(isDeselected && { isDeselected }),
     ...(isIncidental && { isIncidental }),

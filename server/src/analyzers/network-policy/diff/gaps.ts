@@ -48,9 +48,9 @@ export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
   }
 
   return {
-    gapsOf: ({ subject, pods, change }) =>
+    gapsOf: ({ selectedEnd, pods, change }) =>
       change.openSides
-        .flatMap(side => (side === change.side ? gapsOfEnds([subject], false) : gapsOfEnds(pods, true)))
+        .flatMap(side => (side === change.side ? gapsOfEnds([selectedEnd], false) : gapsOfEnds(pods, true)))
         .map(({ reason }) => reason),
     notes: () => (hasDismissedChart ? [ASSUMPTION] : []),
   }

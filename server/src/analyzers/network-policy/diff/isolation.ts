@@ -21,8 +21,8 @@ export const isolatingPoliciesAsWritten = (
     .policies(side, pod)
     .flatMap(({ indexed, selects, isolates }) => (isolates && holdsAsWritten(selects) ? indexed : []))
 
-export const isolatingIn = (version: Version, { subject, change }: Row, comparison: Comparison): IndexedPolicy[] =>
-  isolatingPoliciesAsWritten(subject[version], change.side, comparison[version].evaluator)
+export const isolatingIn = (version: Version, { selectedEnd, change }: Row, comparison: Comparison): IndexedPolicy[] =>
+  isolatingPoliciesAsWritten(selectedEnd[version], change.side, comparison[version].evaluator)
 
 /** Whether the row only closes ports, because its subject is now isolated. A rule that denies is a cause of its own. */
 export const followsFromIsolation = (row: Row, comparison: Comparison): boolean =>
@@ -39,8 +39,8 @@ export const isDeselected = (row: Row, comparison: Comparison): boolean =>
 
 /** Whether only a selector hints at the row's subject, and all its earlier policies now isolate other pods instead. */
 export function losesPoliciesToOtherPods(row: Row, comparison: Comparison): boolean {
-  const { subject, change } = row
-  if (!subject.members.every(({ selects, pod }) => selects && pod.labels.size > 0)) return false
+  const { selectedEnd, change } = row
+  if (!selectedEnd.members.every(({ selects, pod }) => selects && pod.labels.size > 0)) return false
   const remaining = isolatingIn('after', row, comparison)
   const { inNamespace, ofOtherKinds } = comparison.after.evaluator.index
   const stillIsolates = ({ object, namespace }: IndexedPolicy) =>
@@ -68,26 +68,26 @@ export interface IsolatedRow extends Row {
 export interface IsolatedPods {
   isolation: Isolation
   /** The first of the pods. */
-  subject: EndClass
+  selectedEnd: EndClass
 }
 
 /** Pods with the same cause and the same peers share a result. */
 export function* groupIsolatedPods(rows: readonly IsolatedRow[], views: Views): Task<Map<Row, IsolatedPods>> {
-  const rowLists = [...groupBy(rows, ({ subject }) => subject).values()].flatMap(rowsOfSubject => [
-    ...groupBy(rowsOfSubject, ({ change, causeNumber }) => `${change.side} ${causeNumber}`).values(),
+  const rowLists = [...groupBy(rows, ({ selectedEnd }) => selectedEnd).values()].flatMap(rowsOfSelectedEnd => [
+    ...groupBy(rowsOfSelectedEnd, ({ change, causeNumber }) => `${change.side} ${causeNumber}`).values(),
   ])
   const plans = yield* flatMapTask(rowLists, list => {
-    const [{ subject, change, causeNumber }] = list as [IsolatedRow]
-    const allowed = groupAllowedPeers(listPeerLinks(subject.after, change.side, views.after()), views.after().namer)
-    return [{ subject, list, allowed, key: JSON.stringify([change.side, causeNumber, allowed]) }]
+    const [{ selectedEnd, change, causeNumber }] = list as [IsolatedRow]
+    const allowed = groupAllowedPeers(listPeerLinks(selectedEnd.after, change.side, views.after()), views.after().namer)
+    return [{ selectedEnd, list, allowed, key: JSON.stringify([change.side, causeNumber, allowed]) }]
   })
   const results = new Map<Row, IsolatedPods>()
   for (const alike of groupBy(plans, ({ key }) => key).values()) {
-    const [{ subject, allowed }] = alike as [(typeof alike)[number]]
+    const [{ selectedEnd, allowed }] = alike as [(typeof alike)[number]]
     const covered = alike.flatMap(({ list }) => list)
-    const { name } = views.after().namer.endOf(alike.flatMap(plan => plan.subject.members))
+    const { name } = views.after().namer.endOf(alike.flatMap(plan => plan.selectedEnd.members))
     const dependsOn = [...new Set(covered.flatMap(row => (row.isIncidental ? [] : row.dependsOn)))]
-    const result = { subject, isolation: { name, allowed, ...(dependsOn.length > 0 && { dependsOn }) } }
+    const result = { selectedEnd, isolation: { name, allowed, ...(dependsOn.length > 0 && { dependsOn }) } }
     for (const row of covered) results.set(row, result)
   }
   return results

@@ -24,7 +24,7 @@ export interface Comparison extends Versions<NetworkVersion> {
 /** One change between pods and their peers. */
 export interface Row {
   /** The end whose side causes it. */
-  subject: EndClass
+  selectedEnd: EndClass
   change: PortChange
   pods: EndClass[]
   addresses?: AddressGroup
@@ -77,9 +77,9 @@ function withoutWanted(change: PortChange | undefined, from: End, to: End, compa
 /** Nothing can change between two ends if neither they nor their policies have. */
 function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>, comparison: Comparison): Task<Row[]> {
   const rows: Row[] = []
-  const rowsOf = memoize((subject: EndClass) =>
+  const rowsOf = memoize((selectedEnd: EndClass) =>
     memoize((change: PortChange) => {
-      const row: Row = { subject, change, pods: [] }
+      const row: Row = { selectedEnd, change, pods: [] }
       rows.push(row)
       return row
     }),
@@ -88,11 +88,11 @@ function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>,
   const ordered = [...touched, ...ends.filter(end => !touched.has(end))]
   const pods = mapVersions(version => ordered.map(end => end[version]))
   // Evaluating the policies of one pod for all others is several times faster than changing the policies for each pair.
-  const decisionsOf = (side: TrafficSide, subject: EndClass) =>
+  const decisionsOf = (side: TrafficSide, selectedEnd: EndClass) =>
     mapVersions(version => {
-      const [{ evaluator }, pod] = [comparison[version], subject[version]]
+      const [{ evaluator }, pod] = [comparison[version], selectedEnd[version]]
       return pods[version]
-        .slice(0, touched.has(subject) ? undefined : touched.size)
+        .slice(0, touched.has(selectedEnd) ? undefined : touched.size)
         .map(peer => (side === 'egress' ? evaluator.side(side, pod, peer) : evaluator.side(side, peer, pod)))
     })
   const at = ({ before, after }: Versions<SideDecision[]>, i: number) =>
@@ -103,18 +103,18 @@ function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>,
     for (const [k, { to, ingress }] of columns.slice(0, egress.after.length).entries()) {
       const change = withoutWanted(findPortChange(at(egress, k), at(ingress, i)), from, to, comparison)
       if (!change) continue
-      const [subject, peer] = change.side === 'egress' ? [from, to] : [to, from]
+      const [selectedEnd, peer] = change.side === 'egress' ? [from, to] : [to, from]
       // Pods that have changed themselves are a cause of their own.
-      if (peer.suspects.length > 0) rows.push({ subject, change, pods: [peer] })
-      else rowsOf(subject)(change).pods.push(peer)
+      if (peer.suspects.length > 0) rows.push({ selectedEnd, change, pods: [peer] })
+      else rowsOf(selectedEnd)(change).pods.push(peer)
     }
     yield
   }
   return rows
 }
 
-function withAddresses(subject: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
-  const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, subject[version]))
+function withAddresses(selectedEnd: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
+  const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, selectedEnd[version]))
   return groupOutsideAddresses(policies, side, comparison).flatMap(addresses => {
     const { ranges, example } = addresses
     // A group without ranges is one end that rules name, such as a DNS name.
@@ -124,7 +124,7 @@ function withAddresses(subject: EndClass, side: TrafficSide, comparison: Compari
       members: countAddresses(ranges) <= 1n ? [{ pod: example }] : [],
     }
     const change =
-      side === 'egress' ? changeBetween(subject, peer, comparison) : changeBetween(peer, subject, comparison)
-    return change ? { subject, change, pods: [], addresses } : []
+      side === 'egress' ? changeBetween(selectedEnd, peer, comparison) : changeBetween(peer, selectedEnd, comparison)
+    return change ? { selectedEnd, change, pods: [], addresses } : []
   })
 }

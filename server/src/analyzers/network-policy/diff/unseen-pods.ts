@@ -7,7 +7,7 @@ import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { allPolicyRules } from '../parts.ts'
-import { createPodForPeer, createSubjectPeer, splitPeerByValue } from '../reach/unseen-peers.ts'
+import { createPodForPeer, createPolicySelectorPeer, splitPeerByValue } from '../reach/unseen-peers.ts'
 
 export interface UnseenPod {
   pod: PodEndpoint
@@ -26,9 +26,10 @@ export function createUnseenPods(
   const [podsByKey, tried, allNamespaces] = [new Map<string, UnseenPod>(), new Set<string>(), new Set(namespaces)]
   for (const indexed of policies) {
     const { policy, namespace, api } = indexed
-    for (const peer of [createSubjectPeer(indexed), ...allPolicyRules(policy).flatMap(({ peers }) => peers)].flatMap(
-      splitPeerByValue,
-    )) {
+    for (const peer of [
+      createPolicySelectorPeer(indexed),
+      ...allPolicyRules(policy).flatMap(({ peers }) => peers),
+    ].flatMap(splitPeerByValue)) {
       const pod = createPodForPeer(peer, namespace)
       if (!pod || tried.has(pod.key)) continue
       tried.add(pod.key)

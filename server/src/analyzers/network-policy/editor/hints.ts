@@ -23,10 +23,10 @@ export function listNetworkPolicyHints(object: KubernetesObject, context: CheckC
   const rules = DIRECTIONS.filter(direction => isolatesDirection(policy, direction)).flatMap(direction =>
     rulesForDirection(policy, direction).flatMap(ruleHints),
   )
-  return [...subjectHints(policy), ...missingSelectorHints(policy), ...rules]
+  return [...selectorHints(policy), ...missingSelectorHints(policy), ...rules]
 }
 
-function subjectHints({ podSelector, podSelectorGiven }: NetworkPolicy): Hint[] {
+function selectorHints({ podSelector, podSelectorGiven }: NetworkPolicy): Hint[] {
   if (!podSelectorGiven || !selectsAll(podSelector)) return []
   const tooltip = 'An empty podSelector selects all pods in the namespace.'
   return [{ at: atValue(podSelector.path), label: 'all pods in the namespace', tooltip }]

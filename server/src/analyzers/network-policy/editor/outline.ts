@@ -17,12 +17,12 @@ export const outlineNetworkPolicy: Editing['outline'] = (object, context) => {
   })
   const { policy } = policyContext
   return [
-    ...(policy.podSelectorGiven ? [subjects(policy)] : []),
+    ...(policy.podSelectorGiven ? [selectedEnds(policy)] : []),
     ...DIRECTIONS.flatMap(direction => sectionOf(direction, policyContext)),
   ]
 }
 
-const subjects = ({ podSelector }: NetworkPolicy): Outline => ({
+const selectedEnds = ({ podSelector }: NetworkPolicy): Outline => ({
   name: podSelectorInWords(podSelector),
   at: atEntry(podSelector.path),
   selection: atKey(podSelector.path),

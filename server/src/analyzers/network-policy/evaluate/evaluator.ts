@@ -63,27 +63,27 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     (end: Endpoint): PreparedEndpoint => ({ end, number: count++, portsKey: portsKeyOf(end), sides: {} }),
   )
   const prepareSide = createSides(index)
-  const sideFor = (side: TrafficSide, subject: PreparedEndpoint): PreparedSide => {
-    const preparedSide = subject.sides[side] ?? prepareSide(side, subject.end)
-    subject.sides[side] = preparedSide
+  const sideFor = (side: TrafficSide, selectedEnd: PreparedEndpoint): PreparedSide => {
+    const preparedSide = selectedEnd.sides[side] ?? prepareSide(side, selectedEnd.end)
+    selectedEnd.sides[side] = preparedSide
     return preparedSide
   }
   const decisionsFor = memoizeByObject((_: PolicyDecision) => new Map<string, SideDecision>())
 
   function side(side: TrafficSide, from: Endpoint, to: Endpoint): SideDecision {
     const destination = prepare(to)
-    const subject = side === 'egress' ? prepare(from) : destination
+    const selectedEnd = side === 'egress' ? prepare(from) : destination
     const peer = side === 'egress' ? destination : prepare(from)
-    const prepared = sideFor(side, subject)
-    if (!index.isCilium || subject.end.type === 'address' || prepared.policies.length === 0)
-      return decide(prepared, subject.end, peer.end, prepared.set(peer, destination))
-    return decideLocated(side, prepared, subject.end, peerAsSeenFrom(subject.end, peer.end, side), destination)
+    const prepared = sideFor(side, selectedEnd)
+    if (!index.isCilium || selectedEnd.end.type === 'address' || prepared.policies.length === 0)
+      return decide(prepared, selectedEnd.end, peer.end, prepared.set(peer, destination))
+    return decideLocated(side, prepared, selectedEnd.end, peerAsSeenFrom(selectedEnd.end, peer.end, side), destination)
   }
 
-  function decide(prepared: PreparedSide, subject: Endpoint, peer: Endpoint, byPolicies: PolicyDecision) {
-    const why = findDecisionBasis(subject, peer, prepared)
+  function decide(prepared: PreparedSide, selectedEnd: Endpoint, peer: Endpoint, byPolicies: PolicyDecision) {
+    const why = findDecisionBasis(selectedEnd, peer, prepared)
     const engine = why === 'loopback' ? undefined : prepared.engine
-    const gaps = engine ? dependencyOnEngine(engine) : findSideGaps(why, subject, peer)
+    const gaps = engine ? dependencyOnEngine(engine) : findSideGaps(why, selectedEnd, peer)
     const key = gaps.length === 0 ? why : `${why}${keyOfTruth(gaps)}`
     const known = decisionsFor(byPolicies)
     return known.get(key) ?? getOrAdd(known, key, decideSide({ why, byPolicies, engine, gaps }))
@@ -93,11 +93,11 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
   function decideLocated(
     side: TrafficSide,
     prepared: PreparedSide,
-    subject: Endpoint,
+    selectedEnd: Endpoint,
     peer: Endpoint,
     destination: NumberedEndpoint,
   ) {
-    const at = (end: Endpoint) => decide(prepared, subject, end, prepared.set(prepare(end), destination))
+    const at = (end: Endpoint) => decide(prepared, selectedEnd, end, prepared.set(prepare(end), destination))
     const decision = at(peer)
     if (decision.engine || locationsOfEndpoint(peer).length === 1) return decision
     const [known, key] = [decisionsFor(decision.byPolicies), `${side} ${decision.why} ${prepare(peer).number}`]

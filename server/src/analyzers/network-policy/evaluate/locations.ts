@@ -29,12 +29,12 @@ const locatedAt = memoizeByObject((end: Endpoint) =>
 )
 
 /** The other end as a pod sees it. As a source, an unknown address is taken not to be that of the pod's own node. */
-export function peerAsSeenFrom(subject: PodEndpoint, peer: Endpoint, side: 'egress' | 'ingress'): Endpoint {
+export function peerAsSeenFrom(selectedEnd: PodEndpoint, peer: Endpoint, side: 'egress' | 'ingress'): Endpoint {
   const locations = locationsOfEndpoint(peer)
   if (locations === NO_POD && side === 'ingress') return locatedAt(peer)(ELSEWHERE)
-  const addresses = locations === NODES && subject.hostIPs.length > 0 ? addressesOfEndpoint(peer) : []
+  const addresses = locations === NODES && selectedEnd.hostIPs.length > 0 ? addressesOfEndpoint(peer) : []
   if (addresses.length === 0) return peer
-  return locatedAt(peer)(addresses.some(ip => subject.hostIPs.some(isSameAddress(ip))) ? HOST : REMOTE_NODE)
+  return locatedAt(peer)(addresses.some(ip => selectedEnd.hostIPs.some(isSameAddress(ip))) ? HOST : REMOTE_NODE)
 }
 
 /** The end in each of its locations. */

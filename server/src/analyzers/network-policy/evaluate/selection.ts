@@ -38,11 +38,11 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
   for (const indexed of index.candidates(pod)) {
     const { extension } = indexed.policy
     const applies = extension?.rejection === undefined && (!side || appliesToDirection(indexed, directionOfSide(side)))
-    const isSubject = applies !== false && matchSubject(indexed, pod)
-    if (isSubject === false) continue
+    const isSelectedEnd = applies !== false && matchPolicySelector(indexed, pod)
+    if (isSelectedEnd === false) continue
     const isolating =
       !extension || !side || isolatesDirection(indexed.policy, directionOfSide(side)) || mayIsolate(indexed)
-    selected.push({ indexed, selects: allHold([isSubject, applies]), isolates: isolating })
+    selected.push({ indexed, selects: allHold([isSelectedEnd, applies]), isolates: isolating })
   }
   if (index.ofOtherKinds.length === 0) return selected
   const lookups = { ofPod: selected.flatMap(({ indexed }) => dnsLookupsOfPolicy(indexed)), ofAllPods: index.lookups }
@@ -69,7 +69,7 @@ export function appliesToDirection({ policy, api, hasOpenTypes }: IndexedPolicy,
 }
 
 /** Whether a policy is about a pod that is one of its candidates. */
-export function matchSubject({ policy, api, namespace, isTemplate }: IndexedPolicy, pod: PodEndpoint): Truth {
+export function matchPolicySelector({ policy, api, namespace, isTemplate }: IndexedPolicy, pod: PodEndpoint): Truth {
   const hasLabels =
     isSelectablePod(pod, api) && matchSelector(policy.podSelector, withLabelsForApi(pod, api), isTemplate)
   if (hasLabels === false) return false

@@ -25,15 +25,19 @@ export interface SidePolicies {
   isCilium: boolean
 }
 
-export function findDecisionBasis(subject: Endpoint, peer: Endpoint, sidePolicies: SidePolicies): SideDecision['why'] {
+export function findDecisionBasis(
+  selectedEnd: Endpoint,
+  peer: Endpoint,
+  sidePolicies: SidePolicies,
+): SideDecision['why'] {
   const { policies, isUpToPlugin } = sidePolicies
-  if (subject.type === 'address') return 'address'
+  if (selectedEnd.type === 'address') return 'address'
   if (isLoopback(peer)) return 'loopback'
-  if (subject.hostNetwork && isUpToPlugin) return 'host-network'
+  if (selectedEnd.hostNetwork && isUpToPlugin) return 'host-network'
   if (policies.length === 0) return 'unselected'
-  if (isExemptNode(subject, peer, sidePolicies)) return 'node-local'
+  if (isExemptNode(selectedEnd, peer, sidePolicies)) return 'node-local'
   if (peer.type === 'pod' && peer.hostNetwork && isUpToPlugin) return 'host-network-peer'
-  return isSamePod(subject, peer) && !subject.unknown ? 'loopback' : 'policies'
+  return isSamePod(selectedEnd, peer) && !selectedEnd.unknown ? 'loopback' : 'policies'
 }
 
 /** No plugin isolates a pod from what its own node sends. Only Cilium isolates it in the other direction. */
@@ -71,16 +75,21 @@ const NO_GAPS: readonly Condition[] = []
 const mayUseHostNetwork = (end: Endpoint): boolean => end.type === 'pod' && end.workload?.mayUseHostNetwork === true
 
 /** A name that no file shows can be one pod or a workload with replicas, and a template can turn on hostNetwork. */
-export function findSideGaps(why: SideDecision['why'], subject: Endpoint, peer: Endpoint): readonly Condition[] {
+export function findSideGaps(why: SideDecision['why'], selectedEnd: Endpoint, peer: Endpoint): readonly Condition[] {
   if (why === 'host-network' || why === 'host-network-peer') {
-    const { title } = why === 'host-network' ? subject : peer
+    const { title } = why === 'host-network' ? selectedEnd : peer
     return [{ on: `the network plugin, because ${title} uses hostNetwork`, holds: () => '' }]
   }
   if (why !== 'policies') return NO_GAPS
-  if (isSamePod(subject, peer))
-    return [{ on: `whether ${subject.title} is one pod`, holds: () => `the ends are two replicas of ${subject.title}` }]
-  if (!mayUseHostNetwork(subject) && !mayUseHostNetwork(peer)) return NO_GAPS
-  return [subject, peer]
+  if (isSamePod(selectedEnd, peer))
+    return [
+      {
+        on: `whether ${selectedEnd.title} is one pod`,
+        holds: () => `the ends are two replicas of ${selectedEnd.title}`,
+      },
+    ]
+  if (!mayUseHostNetwork(selectedEnd) && !mayUseHostNetwork(peer)) return NO_GAPS
+  return [selectedEnd, peer]
     .filter(mayUseHostNetwork)
     .map(({ title }) => ({ ...FILLED_IN, holds: () => `${title} does not use hostNetwork` }))
 }

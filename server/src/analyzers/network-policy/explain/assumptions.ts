@@ -46,10 +46,10 @@ function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
 }
 
 /** A source without the label can also use the tunnel, if it is a gateway or has a sidecar. */
-const restsOnMesh = ({ side, subject, otherEnd: peer, port, why }: SideResult): boolean =>
+const restsOnMesh = ({ side, selectedEnd, otherEnd: peer, port, why }: SideResult): boolean =>
   why === 'policies' &&
   port.protocol === TUNNEL.protocol &&
-  (side === 'ingress' ? isInAmbientMesh(subject) && peer.type === 'pod' : isTunneled(subject, peer))
+  (side === 'ingress' ? isInAmbientMesh(selectedEnd) && peer.type === 'pod' : isTunneled(selectedEnd, peer))
 
 /** Whether the answer would change if ipBlocks matched pods differently. */
 function restsOnPodIp(side: SideResult): boolean {
@@ -67,9 +67,9 @@ function restsOnPodIp(side: SideResult): boolean {
 }
 
 /** The address is that of the pod's own node, or the answer would change if it were another address of that node. */
-function restsOnNode({ subject, otherEnd: peer, why, verdict }: SideResult): boolean {
+function restsOnNode({ selectedEnd, otherEnd: peer, why, verdict }: SideResult): boolean {
   if (why === 'node-local') return true
-  return verdict === 'denied' && subject.type === 'pod' && subject.hostIPs.length > 0 && peer.type === 'address'
+  return verdict === 'denied' && selectedEnd.type === 'pod' && selectedEnd.hostIPs.length > 0 && peer.type === 'address'
 }
 
 /** An ipBlock is compared with a Service address, while most plugins see the address of a pod. */

@@ -101,8 +101,8 @@ function classifyPortRepair({ rule }: NetworkPolicyRuleResult, evaluated: SideRe
   return side === 'egress' ? 'port of the destination' : 'further port'
 }
 
-const destinationOfSide = ({ side, subject, otherEnd }: SideResult): Endpoint =>
-  side === 'egress' ? otherEnd : subject
+const destinationOfSide = ({ side, selectedEnd, otherEnd }: SideResult): Endpoint =>
+  side === 'egress' ? otherEnd : selectedEnd
 
 const hasOnlyUndeclaredPorts = (rule: NetworkPolicyRule, destination: Endpoint): boolean =>
   destination.type === 'pod' &&

@@ -161,8 +161,8 @@ function answering({ egress, ingress }: EvaluatedConnection): KubernetesObject |
   const deciding =
     denying ?? sides.flatMap(({ policies }) => policies).find(policyAllows) ?? ingress.policies[0] ?? egress.policies[0]
   if (deciding) return deciding.indexed.object
-  return sides.flatMap(({ subject }) =>
-    subject.type === 'pod' && subject.workload ? [subject.workload.object] : [],
+  return sides.flatMap(({ selectedEnd }) =>
+    selectedEnd.type === 'pod' && selectedEnd.workload ? [selectedEnd.workload.object] : [],
   )[0]
 }
 

@@ -103,8 +103,8 @@ function findLabelsOfAllowingRule({ egress, ingress }: EvaluatedConnection): Lab
 const mayAllow = ({ likely, policies }: SideResult): boolean =>
   likely === 'allowed' && policies.some(({ allows }) => allows !== false)
 
-const mayDenyUnknownPod = ({ verdict, likely, subject }: SideResult): boolean =>
-  verdict === 'depends' && likely === 'denied' && subject.type === 'pod' && subject.unknown
+const mayDenyUnknownPod = ({ verdict, likely, selectedEnd }: SideResult): boolean =>
+  verdict === 'depends' && likely === 'denied' && selectedEnd.type === 'pod' && selectedEnd.unknown
 
 function readLabelsOfRule({ policies }: SideResult, selected: EndName, peerEnd: EndName): LabelsByEnd {
   const policy = policies.find(({ allows }) => allows !== false)

@@ -101,7 +101,10 @@ function listLabelCandidates({ egress, ingress, ports }: EvaluatedConnection): W
 }
 
 /** Lists what the peers of a side want of the other end's namespace, and what cluster-wide policies want of the subject's. */
-function listWantedLabels({ subject, otherEnd, policies, others }: SideResult, isForAnyPort: boolean): WantedLabels[] {
+function listWantedLabels(
+  { selectedEnd, otherEnd, policies, others }: SideResult,
+  isForAnyPort: boolean,
+): WantedLabels[] {
   const peers = policies.flatMap(({ indexed, rules }) =>
     rules
       .filter(({ portMatches }) => isForAnyPort || portMatches !== false)
@@ -110,7 +113,7 @@ function listWantedLabels({ subject, otherEnd, policies, others }: SideResult, i
   )
   return [
     ...peers.flatMap(({ peer }) => findWantedLabels(peer.namespaceSelector, otherEnd) ?? []),
-    ...others().flatMap(({ policy }) => findWantedLabels(policy.extension?.namespaceSelector, subject) ?? []),
+    ...others().flatMap(({ policy }) => findWantedLabels(policy.extension?.namespaceSelector, selectedEnd) ?? []),
   ]
 }
 

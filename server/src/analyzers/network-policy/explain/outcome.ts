@@ -23,7 +23,9 @@ function outcomeOf(
 ): ConnectionOutcome {
   const sides = [egress, ingress]
   const open = verdict === 'depends' ? sides.filter(side => side.verdict === 'depends') : []
-  const hosts = sides.flatMap(({ subject }) => (subject.type === 'address' && subject.unknown ? subject.title : []))
+  const hosts = sides.flatMap(({ selectedEnd }) =>
+    selectedEnd.type === 'address' && selectedEnd.unknown ? selectedEnd.title : [],
+  )
   return {
     allowed: verdict === 'depends' ? verdict : verdict === 'allowed',
     dependsOn: [...new Set(open.flatMap(({ conditions }) => conditions.map(({ on }) => on)))],

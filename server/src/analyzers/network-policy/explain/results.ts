@@ -118,7 +118,7 @@ export type ShownSide = SideResult & { isDeciding: boolean }
 /** What the policies of one end say about the connection. */
 export interface SideResult {
   side: TrafficSide
-  subject: Endpoint
+  selectedEnd: Endpoint
   otherEnd: Endpoint
   port: Port
   /** The cluster in which it is asked. */

@@ -11,7 +11,7 @@ import {
   appliesToDirection,
   createPeerContext,
   directionOfSide,
-  matchSubject,
+  matchPolicySelector,
   type SelectedPolicy,
   type TrafficSide,
 } from '../evaluate/selection.ts'
@@ -38,17 +38,17 @@ export function explainSideDecision(
   context: ClusterContext,
 ): SideResult {
   const { index } = context
-  const [subject, end] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
-  const peer = index.isCilium && subject.type === 'pod' ? peerAsSeenFrom(subject, end, side) : end
+  const [selectedEnd, end] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
+  const peer = index.isCilium && selectedEnd.type === 'pod' ? peerAsSeenFrom(selectedEnd, end, side) : end
   const { mayAllow, mayDeny } = decision.byPolicies
   const reasons = [...new Set(reasonsAtPort([...mayAllow, ...mayDeny], asking.connection))]
   const policies = decision.byPolicies.policies.map(selected => {
-    const peerContext = createPeerContext(selected, subject.type === 'pod' ? subject.namespace : '')
+    const peerContext = createPeerContext(selected, selectedEnd.type === 'pod' ? selectedEnd.namespace : '')
     const rules = rulesForDirection(selected.indexed.policy, directionOfSide(side))
     const described = rules.map(rule => describeRule(rule, peer, asking, peerContext))
     return describePolicy(selected, described, reasons)
   })
-  const around = subject.type === 'pod' ? index.around(subject.namespace) : []
+  const around = selectedEnd.type === 'pod' ? index.around(selectedEnd.namespace) : []
   const isRejected = ({ policy }: IndexedPolicy) => policy.extension?.rejection !== undefined
   const others = () => {
     const selecting = new Set(policies.map(({ indexed }) => indexed))
@@ -57,10 +57,11 @@ export function explainSideDecision(
     return around.filter(indexed => !selecting.has(indexed) && hasSay(indexed))
   }
   return {
-    ...{ side, subject, otherEnd: peer, port: asking.connection, context, policies, others },
+    ...{ side, selectedEnd, otherEnd: peer, port: asking.connection, context, policies, others },
     verdict: verdictAtPort(decision, asking.connection),
     rejected: around.filter(
-      indexed => isRejected(indexed) && subject.type === 'pod' && matchSubject(indexed, subject) !== false,
+      indexed =>
+        isRejected(indexed) && selectedEnd.type === 'pod' && matchPolicySelector(indexed, selectedEnd) !== false,
     ),
     passes: reasons.flatMap(reason =>
       reason.action === 'Pass' && truthOfReason(reason) === true ? (findRuleOfReason(reason, policies) ?? []) : [],

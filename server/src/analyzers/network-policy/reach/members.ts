@@ -9,7 +9,7 @@ import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { formatUniqueWorkloadTitles, listReachEndpoints } from './endpoints.ts'
 import type { SelectorPod } from './unseen-peers.ts'
-import { findUnseenSubjects, type UnseenSubject } from './unseen-subjects.ts'
+import { findUnseenSelectedPods, type UnseenSelectedPod } from './unseen-selected-pods.ts'
 
 /** A workload, or pods that only a policy's podSelector describes. */
 export interface ReachMember {
@@ -26,22 +26,22 @@ export function* listReachMembers(
 ): Task<{ members: ReachMember[]; workloadPods: PodEndpoint[]; selectorPods: SelectorPod[] }> {
   const { workloads, pods, inScope } = listReachEndpoints(cluster, scope)
   const titles = formatUniqueWorkloadTitles(workloads)
-  const subjects = yield* findUnseenSubjects(policies, pods, cluster)
+  const selectedEnds = yield* findUnseenSelectedPods(policies, pods, cluster)
   const members = [
     ...workloads.flatMap((workload, i) => {
       const pod = pods[i]
       return pod ? { pod, end: workloadEnd(workload, titles[i] ?? ''), isInScope: i < inScope } : []
     }),
-    ...subjects.map(subject => ({
-      pod: subject.pod,
-      end: subjectEnd(subject),
-      isInScope: scope.isIn({ kind: '', namespace: subject.pod.namespace, name: '' }),
+    ...selectedEnds.map(selectedEnd => ({
+      pod: selectedEnd.pod,
+      end: selectedPodEnd(selectedEnd),
+      isInScope: scope.isIn({ kind: '', namespace: selectedEnd.pod.namespace, name: '' }),
     })),
   ]
   return {
     members: members.sort((a, b) => Number(b.isInScope) - Number(a.isInScope)),
     workloadPods: pods,
-    selectorPods: subjects.map(({ pod }) => pod),
+    selectorPods: selectedEnds.map(({ pod }) => pod),
   }
 }
 
@@ -59,7 +59,7 @@ const workloadEnd = (
   at: atEntry(metadata.path),
 })
 
-const subjectEnd = ({ pod, indexed: { object, policy } }: UnseenSubject): ReachMember['end'] => ({
+const selectedPodEnd = ({ pod, indexed: { object, policy } }: UnseenSelectedPod): ReachMember['end'] => ({
   type: 'workload',
   title: pod.title,
   kind: '',

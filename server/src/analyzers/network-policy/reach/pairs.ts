@@ -35,32 +35,35 @@ export function* evaluateClassPairs(
   const verdictOf = (from: Endpoint, to: Endpoint) => verdicts.numberOf(egress(from, to), ingress(from, to))
   // Evaluating the policies of one pod for all others is several times faster than changing the policies for each pair.
   const classesInScope = classes.slice(0, inScope)
-  const rows = yield* flatMapTask(classes, ({ number, subject }) => {
+  const rows = yield* flatMapTask(classes, ({ number, selectedEnd }) => {
     const others = number < inScope ? classes : classesInScope
     return [
-      { egress: others.map(to => egress(subject, to.pod)), ingress: others.map(from => ingress(from.pod, subject)) },
+      {
+        egress: others.map(to => egress(selectedEnd, to.pod)),
+        ingress: others.map(from => ingress(from.pod, selectedEnd)),
+      },
     ]
   })
   const egressOf = (from: PodClass, to: PodClass) =>
-    rows[from.number]?.egress[to.number] ?? egress(from.subject, to.pod)
+    rows[from.number]?.egress[to.number] ?? egress(from.selectedEnd, to.pod)
   const ingressOf = (from: PodClass, to: PodClass) =>
-    rows[to.number]?.ingress[from.number] ?? ingress(from.pod, to.subject)
+    rows[to.number]?.ingress[from.number] ?? ingress(from.pod, to.selectedEnd)
   const addressesFor = createAddresses(evaluator)
   return {
     between: (from, to) => verdicts.numberOf(egressOf(from, to), ingressOf(from, to)),
     isDenied: (from, to) => isCertainDenial(egressOf(from, to)) || isCertainDenial(ingressOf(from, to)),
-    loopback({ subject }) {
-      const named = { ...subject, podName: '' }
+    loopback({ selectedEnd }) {
+      const named = { ...selectedEnd, podName: '' }
       return verdictOf(named, named)
     },
-    outside: ({ subject }, side) =>
-      addressesFor(side, subject).map(({ title, ranges, example }) => ({
+    outside: ({ selectedEnd }, side) =>
+      addressesFor(side, selectedEnd).map(({ title, ranges, example }) => ({
         title,
         ranges,
         ...(example.requestName !== undefined && { requestName: example.requestName }),
-        verdict: side === 'egress' ? verdictOf(subject, example) : verdictOf(example, subject),
+        verdict: side === 'egress' ? verdictOf(selectedEnd, example) : verdictOf(example, selectedEnd),
       })),
-    isIsolated: (side, { subject }) => sides.numberPolicies(side, evaluator.policies(side, subject)).length > 0,
+    isIsolated: (side, { selectedEnd }) => sides.numberPolicies(side, evaluator.policies(side, selectedEnd)).length > 0,
   }
 }
 

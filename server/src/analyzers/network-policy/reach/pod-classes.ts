@@ -11,7 +11,7 @@ export interface PodClass {
   /** One of the pods, as a peer. It has no name and no node, because the pods of a class are different pods. */
   pod: PodEndpoint
   /** The same pod, as policies select it. */
-  subject: PodEndpoint
+  selectedEnd: PodEndpoint
 }
 
 /** Gives a sample pod a service account that no Cilium selector names, unless the pod was created from such a selector. */
@@ -29,8 +29,8 @@ export function classifyPods(pods: readonly PodEndpoint[], distinctions: Distinc
   return pods.map(({ type, ...given }) => {
     // If a literal begins with a spread, V8 gives each object a shape of its own, and these are read millions of times.
     const pod = { type, ...given, podName: undefined, hostIPs: [], unknown: false, isNamespaceUnknown: false }
-    const subject = given.unknown ? { ...pod, openKeys: distinctions.openKeys({ type, ...given }) } : pod
-    return getOrAdd(known, distinctions.key(subject), { number: known.size, pod, subject })
+    const selectedEnd = given.unknown ? { ...pod, openKeys: distinctions.openKeys({ type, ...given }) } : pod
+    return getOrAdd(known, distinctions.key(selectedEnd), { number: known.size, pod, selectedEnd })
   })
 }
 

@@ -26,8 +26,8 @@ export function* createUnseenPeerPods(
   const namespaces = new Set([...known, ...selected].map(pod => pod.namespace))
   for (const indexed of new Set([...namespaces].flatMap(index.around))) {
     const { policy, namespace, api } = indexed
-    const subjects = namespace === CLUSTER_WIDE ? [createSubjectPeer(indexed)] : []
-    for (const peer of [...allPolicyRules(policy).flatMap(rule => rule.peers), ...subjects]) {
+    const selectedEnds = namespace === CLUSTER_WIDE ? [createPolicySelectorPeer(indexed)] : []
+    for (const peer of [...allPolicyRules(policy).flatMap(rule => rule.peers), ...selectedEnds]) {
       yield
       const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, { namespace, api }))
       const pod = createPodForPeer(peer, namespace)
@@ -44,7 +44,7 @@ export function* createUnseenPeerPods(
 export type SelectorPod = PodEndpoint & { key: string }
 
 /** Returns a peer that matches the pods that the policy applies to. */
-export function createSubjectPeer({ policy: { podSelector, extension }, namespace }: IndexedPolicy): Peer {
+export function createPolicySelectorPeer({ policy: { podSelector, extension }, namespace }: IndexedPolicy): Peer {
   const namespaceSelector =
     namespace === CLUSTER_WIDE ? (extension?.namespaceSelector ?? createEmptySelector([])) : undefined
   return createPeer({ index: 0, path: [], podSelector, namespaceSelector })

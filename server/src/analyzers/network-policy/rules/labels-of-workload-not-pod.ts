@@ -2,7 +2,7 @@ import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { diagnosePeer } from '../diagnosis/peer.ts'
-import { diagnoseSubject } from '../diagnosis/subject.ts'
+import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
 import { networkPolicyExample, WEB_TARGET } from '../lint/example.ts'
 import { labelsInWords, selectWorkloadFixes } from '../lint/selector-fixes.ts'
 import { allPolicyRules } from '../parts.ts'
@@ -46,7 +46,7 @@ ingress:
       rule.peers.map(peer => ({ selector: peer.podSelector, mistake: diagnosePeer(peer, rule, context) })),
     )
     for (const { selector, mistake } of [
-      { selector: policy.podSelector, mistake: diagnoseSubject(context) },
+      { selector: policy.podSelector, mistake: diagnosePolicySelector(context) },
       ...ofPeers,
     ]) {
       if (!selector || mistake?.type !== 'owner') continue

@@ -6,7 +6,7 @@ import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule, type RuleContext } from '../../rule.ts'
 import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
-import { diagnoseSubject } from '../diagnosis/subject.ts'
+import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
 import { CLUSTER_WIDE } from '../evaluate/policies.ts'
 import { listOptOutConditions, type NamespaceCoverage, namespaceCoverage, needsPolicy } from '../lint/coverage.ts'
 import { defaultDenyFixes, type Host } from '../lint/default-deny.ts'
@@ -130,5 +130,5 @@ const hasOtherCause = (context: PolicyContext): boolean =>
       ({ policy, object }) =>
         !isFinalObject(object) ||
         listOptOutConditions(policy).length > 0 ||
-        diagnoseSubject({ ...context, policy, object }),
+        diagnosePolicySelector({ ...context, policy, object }),
     )

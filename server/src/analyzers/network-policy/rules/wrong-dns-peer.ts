@@ -4,7 +4,7 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
-import { diagnoseSubject } from '../diagnosis/subject.ts'
+import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
 import { isDnsSelector } from '../dns.ts'
 import { DNS_LABELS } from '../dns-pod.ts'
 import { networkPolicyExample } from '../lint/example.ts'
@@ -54,7 +54,7 @@ const withOwnLabels = defineCheck<PolicyContext>()({
   check(context, { report }) {
     const { policy, object } = context
     // If the added labels leave the policy without pods, netpol/selects-no-pods reports them once.
-    const isReported = () => diagnoseSubject(context)?.type === 'added-label'
+    const isReported = () => diagnosePolicySelector(context)?.type === 'added-label'
     for (const peer of policy.egress.flatMap(({ peers }) => peers).filter(isForDns)) {
       // The other check reports a peer that selects no DNS pods anyway.
       if (!peer.namespaceSelector && policy.metadata.namespace !== 'kube-system') continue

@@ -16,20 +16,20 @@ import {
  * rule for a namespace has served its purpose if it opens one connection with it.
  */
 export function findOneSided({ connections, otherPods }: PeerGraph, side: 'egress' | 'ingress'): PeerConnection[] {
-  const [subject, peer] = side === 'egress' ? (['from', 'to'] as const) : (['to', 'from'] as const)
+  const [focusedNode, peer] = side === 'egress' ? (['from', 'to'] as const) : (['to', 'from'] as const)
   const resultForStrangers = new Map(
     connections
       .filter(connection => connection[peer] === otherPods)
-      .map(connection => [connection[subject], connection.verdict[side]]),
+      .map(connection => [connection[focusedNode], connection.verdict[side]]),
   )
   const named = connections.filter(
     connection =>
       isBetweenWorkloads(connection) &&
-      allowsMore(connection.verdict[side], resultForStrangers.get(connection[subject])),
+      allowsMore(connection.verdict[side], resultForStrangers.get(connection[focusedNode])),
   )
   // Denials in a large answer do not name their policies, so the workload also identifies a rule.
   const listRuleKeys = (connection: PeerConnection) => [
-    `workload ${connection[subject].id} ${connection[peer].namespace}`,
+    `workload ${connection[focusedNode].id} ${connection[peer].namespace}`,
     `policies ${connection.verdict[side].policies} ${connection[peer].namespace}`,
   ]
   const usedRules = new Set(named.filter(({ verdict }) => verdict.allowed !== 'none').flatMap(listRuleKeys))

@@ -49,8 +49,11 @@ const fromIsolated = (reach: Reach, actors: readonly DiagramNode[], to: DiagramN
     return !from.inScope && verdict && isConnectionDrawn(verdict) ? [{ from, to, verdict }] : []
   })
 
-const connectedPeer = (actor: DiagramNode, subject: DiagramNode, verdict: ReachVerdict | undefined): ConnectedNode[] =>
-  actor === subject || !verdict ? [] : [{ actor, crowd: actor, verdict }]
+const connectedPeer = (
+  actor: DiagramNode,
+  focusedNode: DiagramNode,
+  verdict: ReachVerdict | undefined,
+): ConnectedNode[] => (actor === focusedNode || !verdict ? [] : [{ actor, crowd: actor, verdict }])
 
 const addresses = ({ verdicts }: Reach, { workload }: DiagramNode, direction: 'from' | 'to'): ConnectedNode[] =>
   (workload?.outside[direction] ?? []).flatMap(({ title, verdict: number }) => {

@@ -4,7 +4,7 @@ import { findDnsDenial } from '../../dns.ts'
 import { isDecidedElsewhere } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { samplePods } from '../../selected-pods.ts'
-import { findCheckedPolicy, subjectAsPeer } from '../subject.ts'
+import { findCheckedPolicy, policySelectorAsPeer } from '../subject.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -15,7 +15,7 @@ export default defineCheck<PolicyContext>()({
     const checkedPolicy = findCheckedPolicy(context)
     if (!checkedPolicy?.policy.egress.some(({ action }) => action === 'Deny')) return
     // The Baseline tier is a default, which NetworkPolicies replace for the real pods.
-    const pods = samplePods(subjectAsPeer(checkedPolicy.policy), context).filter(
+    const pods = samplePods(policySelectorAsPeer(checkedPolicy.policy), context).filter(
       ({ workload }) => workload || checkedPolicy.tier === 'Admin',
     )
     for (const pod of pods) {

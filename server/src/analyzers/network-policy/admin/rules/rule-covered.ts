@@ -8,7 +8,7 @@ import { adminPolicyExample } from '../../lint/example.ts'
 import { type NetworkPolicyRule, networkRuleLabel, rulesForDirection } from '../../model.ts'
 import { allPolicyRules, SECTIONS } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { findCheckedPolicy, subjectAsPeer } from '../subject.ts'
+import { findCheckedPolicy, policySelectorAsPeer } from '../subject.ts'
 
 const DENY = ['Deny', 'namespaces: {}'] as const
 const ACCEPT = ['Accept', 'namespaces: {matchLabels: {team: monitoring}}'] as const
@@ -77,7 +77,7 @@ const precedes = (otherPolicy: IndexedPolicy, checkedPolicy: IndexedPolicy): boo
   otherPolicy.title !== checkedPolicy.title &&
   !otherPolicy.policy.incomplete &&
   isFinalObject(otherPolicy.object) &&
-  coversPeer(subjectAsPeer(otherPolicy.policy), subjectAsPeer(checkedPolicy.policy), '')
+  coversPeer(policySelectorAsPeer(otherPolicy.policy), policySelectorAsPeer(checkedPolicy.policy), '')
 
 function covers(wide: NetworkPolicyRule, narrow: NetworkPolicyRule): boolean {
   if ([wide, narrow].some(({ noMatch, when }) => noMatch !== undefined || when !== undefined)) return false

@@ -13,7 +13,7 @@ import { DIRECTIONS } from '../../parts.ts'
 import { decidePodTraffic, isDecidedElsewhere, selectPoliciesOfOtherKinds } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { samplePods } from '../../selected-pods.ts'
-import { findCheckedPolicy, subjectAsPeer } from '../subject.ts'
+import { findCheckedPolicy, policySelectorAsPeer } from '../subject.ts'
 
 const example = (priority: number): string =>
   joinDocuments(
@@ -71,7 +71,9 @@ export default defineRule<PolicyContext>()({
 function findTies(checkedPolicy: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, context: PolicyContext) {
   const isOnlyTied = (reason: Reason, truth = truthOfReason(reason)) =>
     !hasConditions(truth) || truth.every(({ on }) => on === policyOrderInWords(checkedPolicy))
-  const pods = new Set([checkedPolicy, ...rivals].flatMap(({ policy }) => samplePods(subjectAsPeer(policy), context)))
+  const pods = new Set(
+    [checkedPolicy, ...rivals].flatMap(({ policy }) => samplePods(policySelectorAsPeer(policy), context)),
+  )
   const policiesOf = (pod: PodEndpoint) =>
     selectPoliciesOfOtherKinds(pod, direction, context).map(({ indexed }) => indexed)
   // One pod represents those with the same policies of other kinds, because all pairs of 1,000 workloads take minutes.

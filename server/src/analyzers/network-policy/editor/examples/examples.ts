@@ -32,7 +32,7 @@ export const listExampleConnections: Editing['examples'] = (object, context) => 
 function examplesOf(direction: Direction, context: PolicyContext): Required<Connection>[] {
   const { policy, cluster, evaluator } = context
   const known = selectedWorkloads(context).find(hasCertainName)
-  const subjectEnd = known
+  const selectedPodEnd = known
     ? writableEndOfWorkload(known)
     : exampleEndOfSelector(policy.podSelector, namespaceOfPolicy(policy))
   const examplesByVerdict: {
@@ -40,7 +40,7 @@ function examplesOf(direction: Direction, context: PolicyContext): Required<Conn
     denied?: Required<Connection>
     depends?: Required<Connection>
   } = {}
-  for (const connection of connectionsOf(direction, subjectEnd, context)) {
+  for (const connection of connectionsOf(direction, selectedPodEnd, context)) {
     if (!isBetweenTwo(connection)) continue
     const { from, to, connection: port } = resolveEndpoints(connection, cluster)
     examplesByVerdict[verdictAtPort(evaluator.side(sideOfDirection(direction), from, to), port)] ??= connection
@@ -53,12 +53,12 @@ function examplesOf(direction: Direction, context: PolicyContext): Required<Conn
 /** Connections with the peers of the rules, then with other pods and addresses. */
 function* connectionsOf(
   direction: Direction,
-  subjectEnd: WritableEnd,
+  selectedPodEnd: WritableEnd,
   context: PolicyContext,
 ): Generator<Required<Connection>> {
   const rules = rulesForDirection(context.policy, direction)
   const connection = (peerEnd: WritableEnd, rule: NetworkPolicyRule | undefined): Required<Connection> => {
-    const [from, to] = direction === 'Ingress' ? [peerEnd, subjectEnd] : [subjectEnd, peerEnd]
+    const [from, to] = direction === 'Ingress' ? [peerEnd, selectedPodEnd] : [selectedPodEnd, peerEnd]
     return { from: from.end, to: to.end, ...serviceOf(rule, to) }
   }
   const unrelated = listUnrelatedEnds(context)

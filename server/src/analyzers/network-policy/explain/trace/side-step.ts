@@ -59,16 +59,16 @@ function reasonOf(evaluated: SideResult): string {
   return evaluated.verdict === 'depends' ? `may be ${evaluated.likely}` : words
 }
 
-const sideTitle = ({ side, subject }: SideResult): string => `${side} of ${subject.title}`
+const sideTitle = ({ side, selectedEnd }: SideResult): string => `${side} of ${selectedEnd.title}`
 
 /** The first policy that decides, or else the pod's labels. */
 function sidePlace(
-  { policies, subject, ruling }: SideResult,
+  { policies, selectedEnd, ruling }: SideResult,
   fallback: KubernetesObject,
 ): { object: KubernetesObject; at: Place } {
   const policy = ruling?.policy ?? policies.find(policyAllows) ?? policies[0]
   if (policy) return { object: policy.indexed.object, at: atEntry(policy.indexed.policy.podSelector.path) }
-  const workload = subject.type === 'pod' ? subject.workload : undefined
+  const workload = selectedEnd.type === 'pod' ? selectedEnd.workload : undefined
   if (workload) return { object: workload.object, at: atEntry([...workload.podPath, 'labels']) }
   return { object: fallback, at: atValue(fallback.path) }
 }
@@ -127,28 +127,28 @@ const rejectedStep = ({ title, object, policy }: IndexedPolicy): StepDraft => ({
 
 function otherSteps(
   others: readonly IndexedPolicy[],
-  { subject, verdict, policies }: SideResult,
+  { selectedEnd, verdict, policies }: SideResult,
   cluster: ManifestCluster,
 ): StepDraft[] {
   const [first] = others
-  if (!first || subject.type !== 'pod') return []
-  const misspelled = verdict === 'denied' ? findMisspelledPolicies(others, subject, cluster) : []
+  if (!first || selectedEnd.type !== 'pod') return []
+  const misspelled = verdict === 'denied' ? findMisspelledPolicies(others, selectedEnd, cluster) : []
   const remaining = others.filter(indexed => !misspelled.some(candidate => candidate.indexed === indexed))
   const listed = remaining.slice(0, DISPLAY_LIMITS.items - misspelled.length)
   const steps = listed.map(({ policy, object, title, api }): StepDraft => {
-    const unmet = findRequirementUnmetByPod(subject, policy.podSelector, api)
+    const unmet = findRequirementUnmetByPod(selectedEnd, policy.podSelector, api)
     const { namespaceSelector } = policy.extension ?? {}
-    const elsewhere = namespaceSelector && findUnmetRequirement(subject.namespaceLabels, namespaceSelector)
+    const elsewhere = namespaceSelector && findUnmetRequirement(selectedEnd.namespaceLabels, namespaceSelector)
     // The policies of a chart all differ in one label. One that selects another workload is meant for that workload.
     const isUnused = () =>
-      cluster.workloadsIn(subject.namespace).every(({ labels }) => findUnmetRequirement(labels, policy.podSelector))
+      cluster.workloadsIn(selectedEnd.namespace).every(({ labels }) => findUnmetRequirement(labels, policy.podSelector))
     const mayBeMeant = () =>
       (policies.every(({ rules }) => rules.length === 0) && isUnused()) ||
-      findLabelTypo(policy.podSelector, [subject.labels])
+      findLabelTypo(policy.podSelector, [selectedEnd.labels])
     const isNear = unmet?.only && !elsewhere && api !== 'admin' && verdict === 'denied' && mayBeMeant()
-    const namespaceMismatch = elsewhere && `its namespace ${unmetByNamespaceInWords(elsewhere, subject)}`
+    const namespaceMismatch = elsewhere && `its namespace ${unmetByNamespaceInWords(elsewhere, selectedEnd)}`
     const mismatch = unmet
-      ? `${subject.title} has ${unmetRequirementInWords(unmet)}`
+      ? `${selectedEnd.title} has ${unmetRequirementInWords(unmet)}`
       : (namespaceMismatch ?? 'does not select it')
     return {
       role: 'policy',

@@ -9,7 +9,7 @@ import { EFFECTS } from './rule-step.ts'
 
 /** What decides on one end: "no policy selects it", "2 policies isolate it". undefined: an address. */
 export function sideInWords(evaluated: SideResult): string | undefined {
-  const { subject, otherEnd: peer, conditions } = evaluated
+  const { selectedEnd, otherEnd: peer, conditions } = evaluated
   switch (evaluated.why) {
     case 'address':
       return undefined
@@ -19,12 +19,12 @@ export function sideInWords(evaluated: SideResult): string | undefined {
       return 'no rule decides, and no policy isolates it'
     case 'loopback':
       return isLoopback(peer)
-        ? `${peer.title} is a loopback address, so the traffic stays in ${subject.title}, and no policy can block it`
-        : `${subject.title} can always reach itself`
+        ? `${peer.title} is a loopback address, so the traffic stays in ${selectedEnd.title}, and no policy can block it`
+        : `${selectedEnd.title} can always reach itself`
     case 'node-local':
-      return `${peer.title} ${addressesOfEndpoint(peer).length > 0 ? 'is' : 'runs on'} the node of ${subject.title}; traffic between a pod and its node is always allowed`
+      return `${peer.title} ${addressesOfEndpoint(peer).length > 0 ? 'is' : 'runs on'} the node of ${selectedEnd.title}; traffic between a pod and its node is always allowed`
     case 'host-network':
-      return `${subject.title} uses hostNetwork, where the effect of policies is undefined`
+      return `${selectedEnd.title} uses hostNetwork, where the effect of policies is undefined`
     case 'host-network-peer':
       return `${peer.title} uses hostNetwork, so the network plugin may see the pod or its node`
     case 'other-engine':
@@ -74,7 +74,7 @@ export function allowingRuleInWords({ policies, by, ruling }: SideResult): strin
 /** The text for an assumption. */
 export function assumptionInWords(
   assumption: Assumption,
-  { verdict, why, subject, otherEnd: peer, policies }: SideResult,
+  { verdict, why, selectedEnd, otherEnd: peer, policies }: SideResult,
 ): string {
   switch (assumption) {
     case 'ipBlock-pod-ip':
@@ -86,7 +86,7 @@ export function assumptionInWords(
     case 'node-local':
       return why === 'node-local'
         ? 'traffic between a pod and its node is always allowed'
-        : `traffic between a pod and its node is always allowed; ${peer.title} is assumed not to be the node of ${subject.title}`
+        : `traffic between a pod and its node is always allowed; ${peer.title} is assumed not to be the node of ${selectedEnd.title}`
     case 'loopback':
       return 'connections through its Service depend on the network plugin'
     case 'service-ip':
@@ -96,7 +96,7 @@ export function assumptionInWords(
     case 'cilium-defaults':
       return 'the network plugin is assumed to be Cilium 1.17 or later, with its default options'
     case 'ambient-mesh':
-      return isTunneled(subject, peer)
+      return isTunneled(selectedEnd, peer)
         ? `both pods are in Istio's ambient mode, so the traffic arrives on port ${TUNNEL.port}, assuming no waypoint`
         : `in Istio's ambient mode, traffic from the mesh arrives on port ${TUNNEL.port}; ${peer.title} is assumed to be outside the mesh`
   }

@@ -138,7 +138,7 @@ function allowedInWords(sides: readonly SideResult[]): string {
   if (rules.length > 0) return capitalize(`${rules.join(' and ')} allow${rules.length > 1 ? '' : 's'} it`)
   const exemptSide = findExemptSide(sides)
   const sideText = exemptSide && sideInWords(exemptSide)
-  const open = sides.filter(isOpenByDefault).map(({ side, subject }) => `${subject.title} for ${side}`)
+  const open = sides.filter(isOpenByDefault).map(({ side, selectedEnd }) => `${selectedEnd.title} for ${side}`)
   const lead = sides.some(({ why }) => why === 'unmatched') ? 'No rule denies it, and no' : 'No'
   return (
     sideText ??
@@ -154,7 +154,7 @@ export const describeDenialCause = (side: SideResult, asking: ResolvedConnection
 
 /** The rule to change, and then what its peer lacks, unless a line of `opposites` says so. */
 function denialInWords(evaluated: SideResult, asking: ResolvedConnection, opposites: OppositeVerdicts): string[] {
-  const { side, subject, otherEnd: peerEndpoint, ruling } = evaluated
+  const { side, selectedEnd, otherEnd: peerEndpoint, ruling } = evaluated
   if (ruling) return [`${capitalize(side)} ${rulingInWords(ruling)}`]
   const closest = findClosestNetworkRule(evaluated)
   const policies = listDenyingPolicies(evaluated)
@@ -165,10 +165,11 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection, opposi
       policies.every(({ rules }) => rules.length > 0 && rules.every(({ rule }) => rule.action))
     )
       return [
-        `No ${side} rule allows it, and ${titles[0]} isolates ${subject.title}`,
+        `No ${side} rule allows it, and ${titles[0]} isolates ${selectedEnd.title}`,
         `A deny rule also isolates, unless enableDefaultDeny.${side} is false`,
       ]
-    if (titles.length > 2) return [`${titles.length} policies isolate ${subject.title}, and no ${side} rule allows it`]
+    if (titles.length > 2)
+      return [`${titles.length} policies isolate ${selectedEnd.title}, and no ${side} rule allows it`]
     if (policies.some(({ rules }) => rules.some(({ rule }) => rule.noMatch === undefined)))
       return [`No ${side} rule of ${titles.join(' or ')} allows it`]
     return [describeDenyAll(titles, evaluated)]
@@ -187,8 +188,8 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection, opposi
 }
 
 /** Charts give a policy the name of its workload, so the sentence has to tell which is which. */
-function describeDenyAll(titles: readonly string[], { side, subject }: SideResult): string {
+function describeDenyAll(titles: readonly string[], { side, selectedEnd }: SideResult): string {
   const denial = `${titles.join(' and ')} ${titles.length > 1 ? 'deny' : 'denies'} all ${side}`
-  if (!titles.includes(subject.title)) return `${denial} of ${subject.title}`
-  return `${titles.length > 1 ? 'The policies' : 'The policy'} ${denial} of the pod ${subject.title}`
+  if (!titles.includes(selectedEnd.title)) return `${denial} of ${selectedEnd.title}`
+  return `${titles.length > 1 ? 'The policies' : 'The policy'} ${denial} of the pod ${selectedEnd.title}`
 }

@@ -33,10 +33,10 @@ export function planAllowFixes(connection: BlockedConnection, denial: Denial, co
 
 /** Finds the shortest edit for one end that opens nothing else, and changes no other object than the checked policy. */
 function findSideEdit(connection: BlockedConnection, side: TrafficSide, context: PolicyContext): SideEdit | undefined {
-  const subject = toCautiousEndpoint(connection[ENDS[side].subject], context)
+  const selectedEnd = toCautiousEndpoint(connection[ENDS[side].selectedEnd], context)
   const peer = toCautiousEndpoint(connection[ENDS[side].peer], context)
   const ports = [connection.port]
-  const denying = { side, subject, peer, ports, denials: [], isPeerNamespaceGiven: true, mayBeApart: false }
+  const denying = { side, selectedEnd, peer, ports, denials: [], isPeerNamespaceGiven: true, mayBeApart: false }
   return listSideEdits(denying, context).find(
     ({ edit, reusesPeer }) => !reusesPeer && ('values' in edit || isSameObject(edit.object, context.object)),
   )

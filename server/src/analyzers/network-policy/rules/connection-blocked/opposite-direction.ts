@@ -15,16 +15,16 @@ export const isOppositeDirectionAdmitted = ({ from, to }: WantedConnection, cont
 
 /** A selector that matches both workloads shows no direction, so it does not count. */
 function hasRuleForPeer(
-  subject: Workload,
+  selectedEnd: Workload,
   direction: Direction,
   peerWorkload: Workload,
   context: PolicyContext,
 ): boolean {
-  return (policiesIsolatingWorkload(subject, direction, context) ?? []).some(({ policy, object }) => {
+  return (policiesIsolatingWorkload(selectedEnd, direction, context) ?? []).some(({ policy, object }) => {
     const selectsOther = (peer: Peer) => {
       if (!peer.podSelector || !asksForLabel(peer.podSelector)) return false
       const pods = podsMatchingPeer(peer, { ...context, policy, object })
-      return pods.includes(peerWorkload) && !pods.includes(subject)
+      return pods.includes(peerWorkload) && !pods.includes(selectedEnd)
     }
     return rulesForDirection(policy, direction).some(({ peers }) => peers.some(selectsOther))
   })

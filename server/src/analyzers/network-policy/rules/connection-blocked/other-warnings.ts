@@ -3,7 +3,7 @@ import { selectsLabels } from '../../../../objects/selectors.ts'
 import { findRuleCorrections, haveEvidence } from '../../diagnosis/corrections.ts'
 import { withoutTypo } from '../../diagnosis/label-typo.ts'
 import { diagnosePeer } from '../../diagnosis/peer.ts'
-import { diagnoseSubject } from '../../diagnosis/subject.ts'
+import { diagnosePolicySelector } from '../../diagnosis/policy-selector.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { type Denial, toCautiousEndpoint, type WantedConnection } from './denials.ts'
@@ -14,7 +14,7 @@ export function isExplainedByOtherWarning(
   { from, to, port }: WantedConnection,
   context: PolicyContext,
 ): boolean {
-  const [subject, peer] = side === 'ingress' ? [to, from] : [from, to]
+  const [selectedEnd, peer] = side === 'ingress' ? [to, from] : [from, to]
   const ends = { otherEnd: toCautiousEndpoint(peer, context), destination: toCautiousEndpoint(to, context), port }
   const hasCorrection = ({ policy, object }: IndexedPolicy) =>
     policy[side].some(rule =>
@@ -23,7 +23,7 @@ export function isExplainedByOtherWarning(
   return (
     policies.some(hasCorrection) ||
     policies.some(indexed => missesCronJob(indexed, side, peer, context)) ||
-    context.index.inNamespace(subject.namespace).some(indexed => missesWorkload(indexed, subject, context))
+    context.index.inNamespace(selectedEnd.namespace).some(indexed => missesWorkload(indexed, selectedEnd, context))
   )
 }
 
@@ -42,7 +42,7 @@ function missesCronJob(
 
 /** Whether netpol/selects-no-pods warns that a policy was written for a workload, and does not select it. */
 function missesWorkload({ policy, object }: IndexedPolicy, workload: Workload, context: PolicyContext): boolean {
-  const mistake = diagnoseSubject({ ...context, policy, object })
+  const mistake = diagnosePolicySelector({ ...context, policy, object })
   if (mistake?.type === 'pod-typo')
     return mistake.isCertain && selectsLabels(withoutTypo(policy.podSelector, mistake.typo), workload.labels)
   return mistake !== undefined && 'workload' in mistake && mistake.workload === workload

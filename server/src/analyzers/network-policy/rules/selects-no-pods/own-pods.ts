@@ -6,9 +6,9 @@ import { defineCheck, type RuleContext } from '../../../rule.ts'
 import { namespaceOfPolicy } from '../../defaults.ts'
 import type { Label } from '../../diagnosis/label-typo.ts'
 import { formatLabelEntry } from '../../diagnosis/label-typo.ts'
-import { diagnoseSubject, findMissedNamesake } from '../../diagnosis/subject.ts'
+import { diagnosePolicySelector, findMissedNamesake } from '../../diagnosis/policy-selector.ts'
 import { CLUSTER_WIDE } from '../../evaluate/policies.ts'
-import { matchSubject } from '../../evaluate/selection.ts'
+import { matchPolicySelector } from '../../evaluate/selection.ts'
 import {
   correctTypoFix,
   labelsInWords,
@@ -35,7 +35,7 @@ export const ownPods = defineCheck<PolicyContext>()({
   messages,
   check(context, { report }) {
     const { policy } = context
-    const mistake = diagnoseSubject(context)
+    const mistake = diagnosePolicySelector(context)
     if (mistake?.type === 'namesake') reportNamesake(policy.podSelector, mistake.workload, report)
     if (mistake?.type === 'added-label') reportAddedLabel(mistake.label, mistake.addedBy, context, report)
     if (mistake?.type === 'cron-job') {
@@ -67,7 +67,7 @@ export const ciliumOwnPods = defineCheck<PolicyContext>()({
       const { policy, namespace } = indexed
       if (isOtherPolicy(context, indexed) || namespace === CLUSTER_WIDE || policy.extension?.when !== true) continue
       const workload = findMissedNamesake({ ...context, policy })
-      const isSelected = (pod: Workload) => matchSubject(indexed, runningPodOfWorkload(pod, context)) !== false
+      const isSelected = (pod: Workload) => matchPolicySelector(indexed, runningPodOfWorkload(pod, context)) !== false
       if (workload && !context.cluster.workloadsIn(namespace).some(isSelected))
         reportNamesake(policy.podSelector, workload, report)
     }

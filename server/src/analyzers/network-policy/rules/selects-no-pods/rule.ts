@@ -5,11 +5,11 @@ import type { PolicyContext } from '../../policy-context.ts'
 import { ownPods } from './own-pods.ts'
 import peers from './peers.ts'
 
-const example = (subjectLabel: string, peer: string): string =>
+const example = (selectorLabel: string, peer: string): string =>
   joinDocuments(
     networkPolicyExample(`podSelector:
   matchLabels:
-    ${subjectLabel}
+    ${selectorLabel}
 policyTypes: [Ingress]
 ingress:
   - from:

@@ -8,10 +8,10 @@ import { holdsAsWritten } from '../../truth.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import { CLUSTER_WIDE, type IndexedPolicy, isTemplatedSelector } from '../evaluate/policies.ts'
-import { createPodForPeer, createSubjectPeer, type SelectorPod, splitPeerByValue } from './unseen-peers.ts'
+import { createPodForPeer, createPolicySelectorPeer, type SelectorPod, splitPeerByValue } from './unseen-peers.ts'
 
 /** Pods that a policy applies to, but that no workload in the files creates. */
-export interface UnseenSubject {
+export interface UnseenSelectedPod {
   pod: SelectorPod
   /** The first policy with this selector. */
   indexed: IndexedPolicy
@@ -21,37 +21,37 @@ export interface UnseenSubject {
  * Creates a pod for each podSelector of a namespaced policy that matches no workload, such as that of an operator's
  * database. As in a request that names pods by their labels, the pod has exactly these labels.
  */
-export function* findUnseenSubjects(
+export function* findUnseenSelectedPods(
   policies: readonly IndexedPolicy[],
   workloadPods: readonly PodEndpoint[],
   cluster: ManifestCluster,
-): Task<UnseenSubject[]> {
+): Task<UnseenSelectedPod[]> {
   // Selectors may ignore a pod with hostNetwork, but its labels still show which workload the policy is for.
   const labeledPods = workloadPods.map(pod => (pod.hostNetwork ? { ...pod, hostNetwork: false } : pod))
   const podsByNamespace = groupBy(labeledPods, ({ namespace }) => namespace)
-  const subjects = new Map<string, UnseenSubject>()
-  for (const indexed of policies.filter(hasKnownSubject)) {
+  const selectedEnds = new Map<string, UnseenSelectedPod>()
+  for (const indexed of policies.filter(hasKnownSelector)) {
     const { namespace, api } = indexed
-    for (const peer of splitPeerByValue(createSubjectPeer(indexed))) {
+    for (const peer of splitPeerByValue(createPolicySelectorPeer(indexed))) {
       yield
       const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, { namespace, api }))
       const sample = createPodForPeer(peer, namespace)
-      if (!sample || subjects.has(sample.key) || podsByNamespace.get(namespace)?.some(matches)) continue
+      if (!sample || selectedEnds.has(sample.key) || podsByNamespace.get(namespace)?.some(matches)) continue
       const pod = { ...sample, namespaceLabels: cluster.namespaceLabels(namespace), unknown: false }
       // The conditions of a selector can contradict each other.
-      if (matches(pod)) subjects.set(pod.key, { pod, indexed })
+      if (matches(pod)) selectedEnds.set(pod.key, { pod, indexed })
     }
   }
-  return renameCatchAlls([...subjects.values()])
+  return renameCatchAlls([...selectedEnds.values()])
 }
 
-const hasKnownSubject = ({ namespace, policy }: IndexedPolicy): boolean =>
+const hasKnownSelector = ({ namespace, policy }: IndexedPolicy): boolean =>
   namespace !== CLUSTER_WIDE && policy.extension?.rejection === undefined && !isTemplatedSelector(policy.podSelector)
 
 /** "every pod in shop" would be wrong if other policies select some of these pods. */
-function renameCatchAlls(subjects: readonly UnseenSubject[]): UnseenSubject[] {
-  const byNamespace = groupBy(subjects, ({ pod }) => pod.namespace)
-  return subjects.map(({ pod, indexed }) => {
+function renameCatchAlls(selectedEnds: readonly UnseenSelectedPod[]): UnseenSelectedPod[] {
+  const byNamespace = groupBy(selectedEnds, ({ pod }) => pod.namespace)
+  return selectedEnds.map(({ pod, indexed }) => {
     const hasNeighbors = (byNamespace.get(pod.namespace)?.length ?? 0) > 1
     if (!hasNeighbors || !selectsAll(indexed.policy.podSelector)) return { pod, indexed }
     const place = pod.namespace === FILES_NAMESPACE ? "the policy's namespace" : displayText(pod.namespace)

@@ -15,7 +15,7 @@ import { type PolicyInCluster, runningPodOfWorkload } from '../pod-policies.ts'
 import { formatLabelEntry, type Label } from './label-typo.ts'
 import { asksForLabel, diagnosePodSelector, matchesNoWorkload, type PodSelectorMistake } from './pod-selector.ts'
 
-export type SubjectMistake =
+export type PolicySelectorMistake =
   | PodSelectorMistake
   /** kustomize adds a label to the selector, but to no pod. */
   | { type: 'added-label'; label: Label; addedBy: AddedLabels }
@@ -23,7 +23,7 @@ export type SubjectMistake =
   | { type: 'namesake'; workload: Workload }
 
 /** The cause that explains most comes first: an added label also hides every other difference. */
-export function diagnoseSubject(context: PolicyInCluster): SubjectMistake | undefined {
+export function diagnosePolicySelector(context: PolicyInCluster): PolicySelectorMistake | undefined {
   const { policy } = context
   if (policy.metadata.incomplete) return undefined
   const inSelector = () => diagnosePodSelector(policy.podSelector, [namespaceOfPolicy(policy)], context)
@@ -34,7 +34,7 @@ export function diagnoseSubject(context: PolicyInCluster): SubjectMistake | unde
 }
 
 /** Gaps and operators cannot supply pods with this label, because kustomize does not label their pods. */
-function findAddedLabel({ policy, object, cluster }: PolicyInCluster): SubjectMistake | undefined {
+function findAddedLabel({ policy, object, cluster }: PolicyInCluster): PolicySelectorMistake | undefined {
   const { matchLabels, path, incomplete } = policy.podSelector
   if (incomplete) return undefined
   const isWritten = (key: string) => valueBelow(object.document.root ?? object.root, [...path, 'matchLabels', key])
