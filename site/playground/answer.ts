@@ -46,7 +46,7 @@ function verdictOf(answer: Explanation, request: string): HTMLElement {
     { className: `verdict ${result}` },
     element('p', {}, element('strong', {}, sign, formatHeadline(answer)), ' ', element('code', {}, request)),
     element('p', {}, withPeriod(answer.reason)),
-    ...[...formatTargetLines(answer), ...answer.remarks.map(withPeriod)].map(line =>
+    ...[...formatTargetLines(answer), ...answer.reasonNotes.map(withPeriod)].map(line =>
       element('p', { className: 'dim' }, line),
     ),
   )

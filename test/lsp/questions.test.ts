@@ -82,8 +82,8 @@ test('RBAC is not shown below an audit question, and does not choose the request
 })
 
 test('The answer says that --as impersonates, and a button asks for the other meaning', async () => {
-  const { remarks, followUps } = await ask('audit', 'kubectl logs cart -n shop --as jun')
-  assert.match(remarks.join(), /Audit sees the sender, not jun/)
+  const { reasonNotes, followUps } = await ask('audit', 'kubectl logs cart -n shop --as jun')
+  assert.match(reasonNotes.join(), /Audit sees the sender, not jun/)
   assert.equal(followUps[0], 'get pods/log cart -n shop --as jun')
 })
 

@@ -14,7 +14,7 @@ function run(marked: string) {
     text: match[0],
   }))
   const lineOf = (offset: number) => text.slice(0, offset).split('\n').length - 1
-  const { kept, remarks } = applySuppressions(comments, lineOf, problems, {
+  const { kept, notes } = applySuppressions(comments, lineOf, problems, {
     rule: problem => problem.rule,
     line: problem => problem.line,
     text,
@@ -22,16 +22,14 @@ function run(marked: string) {
   })
   return {
     kept: kept.map(({ rule, line }) => `${line} ${rule}`),
-    remarks: remarks.map(
-      ({ rule, span }) => `${rule.replace('suppression/', '')}: ${text.slice(span.start, span.end)}`,
-    ),
-    fixed: remarks.flatMap(({ fix }) =>
+    notes: notes.map(({ rule, span }) => `${rule.replace('suppression/', '')}: ${text.slice(span.start, span.end)}`),
+    fixed: notes.flatMap(({ fix }) =>
       fix ? [text.slice(0, fix.span.start) + fix.newText + text.slice(fix.span.end)] : [],
     ),
   }
 }
 
-const table: { name: string; text: string; kept?: string[]; remarks?: string[] }[] = [
+const table: { name: string; text: string; kept?: string[]; notes?: string[] }[] = [
   {
     name: 'a comment for the next line switches its rule off there and nowhere else',
     text: '# whichrule-disable-next-line audit/one -- why\na: !audit/one !audit/two\nb: !audit/one',
@@ -62,30 +60,30 @@ const table: { name: string; text: string; kept?: string[]; remarks?: string[] }
   {
     name: 'a comment that switches nothing off is said to be unused',
     text: '# whichrule-disable-next-line audit/one -- why\na: 1\n# whichrule-disable audit/two',
-    remarks: ['unused: audit/one', 'unused: audit/two'],
+    notes: ['unused: audit/one', 'unused: audit/two'],
   },
   {
     name: 'a second comment for the same is unused',
     text: '# whichrule-disable audit/one\n# whichrule-disable audit/one\na: !audit/one',
-    remarks: ['unused: audit/one'],
+    notes: ['unused: audit/one'],
   },
   {
     name: 'a rule that does not exist is said',
     text: '# whichrule-disable-next-line audit/onee -- why\na: !audit/one',
     kept: ['1 audit/one'],
-    remarks: ['unknown-rule: audit/onee'],
+    notes: ['unknown-rule: audit/onee'],
   },
   {
     name: 'a comment without a rule is said',
     text: '# whichrule-disable -- everything\na: !audit/one',
     kept: ['1 audit/one'],
-    remarks: ['unknown-rule: # whichrule-disable -- everything'],
+    notes: ['unknown-rule: # whichrule-disable -- everything'],
   },
   {
     name: 'a comment that is none of ours but begins like it is said',
     text: 'a: # whichrule-disable-line audit/one !audit/one',
     kept: ['0 audit/one'],
-    remarks: ['unknown-rule: whichrule-disable-line'],
+    notes: ['unknown-rule: whichrule-disable-line'],
   },
   {
     name: 'syntax errors cannot be switched off, and then nothing is said about unused comments',
@@ -95,7 +93,7 @@ const table: { name: string; text: string; kept?: string[]; remarks?: string[] }
   {
     name: 'a comment for what cannot be switched off is said',
     text: '# whichrule-disable yaml/syntax, suppression/unused',
-    remarks: ['unused: yaml/syntax', 'unused: suppression/unused'],
+    notes: ['unused: yaml/syntax', 'unused: suppression/unused'],
   },
   {
     name: 'comments that only speak of whichrule are ordinary',
@@ -104,10 +102,10 @@ const table: { name: string; text: string; kept?: string[]; remarks?: string[] }
   },
 ]
 
-for (const { name, text, kept = [], remarks = [] } of table) {
+for (const { name, text, kept = [], notes = [] } of table) {
   test(name, () => {
     const result = run(text)
-    assert.deepEqual({ kept: result.kept, remarks: result.remarks }, { kept, remarks })
+    assert.deepEqual({ kept: result.kept, notes: result.notes }, { kept, notes })
   })
 }
 
@@ -134,11 +132,11 @@ test('very many comments and problems take no time to speak of', () => {
     end: i * 30 + 29,
     text: '# whichrule-disable audit/one',
   }))
-  const { kept, remarks } = applySuppressions(comments, offset => offset / 30, comments, {
+  const { kept, notes } = applySuppressions(comments, offset => offset / 30, comments, {
     rule: () => 'audit/one',
     line: ({ start }) => start / 30,
     text: marked,
     ruleIds: new Set(['audit/one']),
   })
-  assert.deepEqual([kept.length, remarks.length], [0, lines - 1])
+  assert.deepEqual([kept.length, notes.length], [0, lines - 1])
 })

@@ -32,7 +32,7 @@ export interface Verdict {
   about: string
   causes: Cause[]
   /** Further sentences, and what would change the verdict. */
-  remarks: string[]
+  reasonNotes: string[]
   hasDownloadButton: boolean
   /** The target and the assumptions. */
   notes: readonly string[]
@@ -83,14 +83,14 @@ const NOT_APPLIED = 'It is not applied to a cluster yet.'
 const creditEdit = (verdict: Verdict, { clusterDifference = [] }: Explanation): Verdict => ({
   ...verdict,
   qualifier: 'with your edit',
-  remarks: [NOT_APPLIED, ...verdict.remarks.filter(remark => !clusterDifference.map(withPeriod).includes(remark))],
+  reasonNotes: [NOT_APPLIED, ...verdict.reasonNotes.filter(note => !clusterDifference.map(withPeriod).includes(note))],
 })
 
 /** A command has the verdict of the request that decides, unless it does not always send that request. */
 function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 'text' | 'condition'>): Explanation {
   if (text === undefined || deciding.kind !== 'rbac') return deciding
   if (condition) return { ...deciding, word: 'Depends', reason: `It can fail if ${condition}. ${deciding.reason}` }
-  return deciding.word === 'Allowed' ? { ...deciding, remarks: [text, ...deciding.remarks] } : deciding
+  return deciding.word === 'Allowed' ? { ...deciding, reasonNotes: [text, ...deciding.reasonNotes] } : deciding
 }
 
 function toVerdict(explanation: Explanation, about: string, canDownload: boolean): Verdict {
@@ -100,14 +100,16 @@ function toVerdict(explanation: Explanation, about: string, canDownload: boolean
     canDownload,
   )
   const causes = listCauses(explanation)
-  const sentences = [...explanation.remarks, ...describeSetValues(explanation), ...explanation.notes].map(withPeriod)
+  const sentences = [...explanation.reasonNotes, ...describeSetValues(explanation), ...explanation.notes].map(
+    withPeriod,
+  )
   return {
     result: RESULT_OF_WORD[explanation.word],
     headline: formatHeadline(explanation),
     qualifier: chooseQualifier(explanation),
     about,
     causes,
-    remarks: sentences.filter(remark => !causes.some(({ sentence }) => sentence === remark)),
+    reasonNotes: sentences.filter(note => !causes.some(({ sentence }) => sentence === note)),
     hasDownloadButton: hasButton,
     notes,
     rows: stepRows(explanation),
@@ -133,8 +135,8 @@ const isMarkerNote = ({ role, uri }: TraceStep): boolean => role === 'note' && i
 
 /** The reason, a sentence for each end that denies a connection, and the markers of a generated rule, with their lines. */
 export function listCauses(explanation: Explanation): Cause[] {
-  const [reason, ...remarks] = listSentences(explanation)
-  const denyingEnds = remarks.filter(({ step }) => step)
+  const [reason, ...reasonNotes] = listSentences(explanation)
+  const denyingEnds = reasonNotes.filter(({ step }) => step)
   const [decidingStep] = denyingEnds.length === 0 ? findDecidingSteps(explanation) : []
   const fileNames = shortestUniqueFileNames(urisIn(explanation.trace))
   const markers = (decidingStep?.steps ?? []).filter(isMarkerNote).map(step => ({ text: GENERATED, step }))

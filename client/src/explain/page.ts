@@ -45,14 +45,14 @@ const buttonsHtml = (buttons: readonly string[]): string =>
   buttons.length > 0 ? `<p class="buttons">${buttons.join('')}</p>` : ''
 
 function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): string {
-  const { result, headline, qualifier, about, causes, remarks, hasDownloadButton, notes, rows } = verdict
+  const { result, headline, qualifier, about, causes, reasonNotes, hasDownloadButton, notes, rows } = verdict
   const download = buttonHtml(DOWNLOAD.title, { command: DOWNLOAD.command }, 'secondary')
   return [
     `<section><header class="row"><h1><span class="${result}" aria-hidden="true">${SIGNS[result]}</span> `,
     `<span class="label"><span class="${result}">${escapeHtml(headline)}</span>${qualifier && ` ${qualifier}`}</span></h1>`,
     `<p class="description">${escapeHtml(about)}</p></header>`,
     ...causes.map(cause => causeHtml(cause, result)),
-    ...remarks.map(paragraphHtml),
+    ...reasonNotes.map(paragraphHtml),
     actionsHtml,
     buttonsHtml(hasDownloadButton ? [download] : []),
     rows.length > 0 ? foldHtml(`rules ${index}`, labelHtml('All rules'), rowsHtml(rows, `${index}`)) : '',

@@ -19,7 +19,7 @@ export interface StepDraft {
   subject?: string
   /** A few words to show at the end of the step's line, if the reason is too long for that. */
   brief?: string
-  /** For an end that denies a connection: the sentence of the reason or the remarks that says why. */
+  /** For an end that denies a connection: the sentence of the reason or the notes that says why. */
   cause?: string
   at: Place
   /** Only one condition is not met. */
@@ -45,7 +45,7 @@ export interface Reason {
   suggestion?: Suggestion | undefined
   /** What decides, in about 100 characters at most. It does not repeat the word of the verdict. */
   text: string
-  remarks?: readonly string[]
+  notes?: readonly string[]
   /** If the outcome is open: the answer that `text` explains, such as "denied". */
   likely?: string
   /** When `text` is right: "these files are applied to shop". */
@@ -54,9 +54,9 @@ export interface Reason {
   gaps?: readonly string[]
 }
 
-export const withRemarks = (reason: Reason, ...remarks: string[]): Reason => ({
+export const withNotes = (reason: Reason, ...notes: string[]): Reason => ({
   ...reason,
-  remarks: [...(reason.remarks ?? []), ...remarks],
+  notes: [...(reason.notes ?? []), ...notes],
 })
 
 /**

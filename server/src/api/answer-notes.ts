@@ -76,7 +76,7 @@ export const SIGNS: Readonly<Record<TraceStep['result'], string>> = {
   depends: '?',
 }
 
-/** A reason or a remark as a sentence. A question has no period. */
+/** A reason or a note as a sentence. A question has no period. */
 export const withPeriod = (text: string): string => (/[.?]$/.test(text) ? text : `${text}.`)
 
 /** "Logged at level Metadata" */

@@ -35,8 +35,8 @@ interface ExplanationOf<K extends string, O> extends AnswerProvenance {
   /** What decides: one sentence of about 100 characters at most, without its period and without places in files. */
   reason: string
   /** Further sentences, such as what is assumed about a network plugin. */
-  remarks: string[]
-  /** For a pasted denial that the files allow: the entries of `remarks` that say how the cluster can differ. */
+  reasonNotes: string[]
+  /** For a pasted denial that the files allow: the entries of `reasonNotes` that say how the cluster can differ. */
   clusterDifference?: string[]
   /** All of these in one line. */
   verdict: string
@@ -73,7 +73,7 @@ export interface TraceStep {
   subject?: string
   /** A few words to show at the end of the step's line, if the reason is too long for that. */
   brief?: string
-  /** For an end that denies a connection: the sentence of the reason or the remarks that says why. */
+  /** For an end that denies a connection: the sentence of the reason or the notes that says why. */
   cause?: string
   uri: string
   range: Range

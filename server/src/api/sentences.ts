@@ -10,14 +10,14 @@ export interface Sentence {
   step?: TraceStep
 }
 
-/** Returns the reason and then the remarks, each with its period. */
+/** Returns the reason and then the notes, each with its period. */
 export function listSentences(explanation: Explanation): [Sentence, ...Sentence[]] {
   const rows = listVisibleRows(outlineAnswer(explanation))
   const withStep = (sentence: string): Sentence => {
     const denyingEnd = rows.find(({ step }) => step.cause === sentence)
     return { text: withPeriod(sentence), ...(denyingEnd && { step: findCauseStep(denyingEnd) }) }
   }
-  return [withStep(explanation.reason), ...explanation.remarks.map(withStep)]
+  return [withStep(explanation.reason), ...explanation.reasonNotes.map(withStep)]
 }
 
 /** The rule that the cause of a denial names, or else the first policy that isolates the pod. */

@@ -173,7 +173,7 @@ test('if both ends deny a connection, each has a cause with its line', () => {
     verdict.causes.map(({ place }) => place?.name.split(':')[0]),
     ['web-egress.yaml', 'from-shop.yaml'],
   )
-  assert.deepEqual(verdict.remarks, [])
+  assert.deepEqual(verdict.reasonNotes, [])
 })
 
 test.each([

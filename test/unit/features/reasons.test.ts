@@ -68,7 +68,7 @@ for (const [request, expected] of Object.entries(REASONS))
   })
 
 test('a subject in the wrong namespace is a remark', () =>
-  assert.deepEqual(answerTo('get pods -n shop --as shop/jobs').remarks, [
+  assert.deepEqual(answerTo('get pods -n shop --as shop/jobs').reasonNotes, [
     'RoleBinding shop/jobs is for ServiceAccount default/jobs, which only has the same name',
   ]))
 

@@ -1,4 +1,4 @@
-/** Answers without a target, remarks about those that lose, and errors as evidence. */
+/** Answers without a target, notes about those that lose, and errors as evidence. */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { allow, explain } from '../../../server/src/index.ts'

@@ -23,7 +23,7 @@ function ask(objects: readonly string[], request = REQUEST) {
 }
 
 const listOpposites = (objects: readonly string[], request?: string) =>
-  ask(objects, request).remarks.filter(remark => remark.startsWith('With '))
+  ask(objects, request).reasonNotes.filter(note => note.startsWith('With '))
 
 describe('a plugin that matches pods against ipBlocks', () => {
   const LINE = 'With a plugin that matches pods against ipBlocks: allowed'
@@ -32,8 +32,8 @@ describe('a plugin that matches pods against ipBlocks', () => {
   const TO_EVERY_ADDRESS = egressTo('cidr: 0.0.0.0/0')
 
   it('has one line instead of the assumption, and the verdict stays', () => {
-    const { word, remarks } = ask([TO_EVERY_ADDRESS])
-    assert.deepEqual([word, remarks], ['Denied', [LINE]])
+    const { word, reasonNotes } = ask([TO_EVERY_ADDRESS])
+    assert.deepEqual([word, reasonNotes], ['Denied', [LINE]])
   })
 
   it('has a line of its own on the command line', () => {
@@ -77,10 +77,10 @@ describe('a label on a namespace that no file has', () => {
   const CILIUM_TEAM = '[{ fromEndpoints: [{ matchLabels: { io.cilium.k8s.namespace.labels.team: front } }] }]'
 
   it('has one line, and the verdict stays', () => {
-    const { word, remarks } = ask([
+    const { word, reasonNotes } = ask([
       ingressFrom('matchLabels: { team: front }', 'podSelector: { matchLabels: { app: web } }'),
     ])
-    assert.deepEqual([word, remarks], ['Denied', [line('label team=front')]])
+    assert.deepEqual([word, reasonNotes], ['Denied', [line('label team=front')]])
   })
 
   it('is only assumed to be missing', () => {
@@ -103,8 +103,11 @@ describe('a label on a namespace that no file has', () => {
       { length: INPUT_LIMITS.alternatives + 2 },
       (_, i) => `{ namespaceSelector: { matchLabels: { team: t${i} } } }`,
     )
-    const { remarks } = ask([policy('db', `ingress: [{ from: [${peers}] }]`), policy('shop', 'policyTypes: [Egress]')])
-    assert(remarks.includes('Not tried: 2 more of the labels that a namespace may have'))
+    const { reasonNotes } = ask([
+      policy('db', `ingress: [{ from: [${peers}] }]`),
+      policy('shop', 'policyTypes: [Egress]'),
+    ])
+    assert(reasonNotes.includes('Not tried: 2 more of the labels that a namespace may have'))
   })
 
   it('can deny', () => {

@@ -8,7 +8,7 @@ import { normalizeRequest } from '../../request/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../request/user.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { CAVEATS } from '../audit-caveats.ts'
-import { type ExplanationDraft, type Reason, withRemarks } from '../explanation.ts'
+import { type ExplanationDraft, type Reason, withNotes } from '../explanation.ts'
 import { quoteIfNeeded } from '../quoting.ts'
 import { hasConditions } from '../truth.ts'
 import { evaluateAuditRule, hasTemplatedConditions } from './evaluate/answer.ts'
@@ -43,7 +43,7 @@ export function explainAuditPolicy(
   return {
     kind: 'audit-policy',
     object,
-    reason: () => withRemarks(reasonOf(decision), ...userNote(request)),
+    reason: () => withNotes(reasonOf(decision), ...userNote(request)),
     outcome: { ...outcome, ...dependenciesOf(decision) },
     trace: () => [
       ...policy.rules
@@ -110,17 +110,17 @@ function reasonOf(decision: PolicyDecision): Reason {
   if (policy.rules.length === 0 && !policy.incomplete)
     return { text: 'The policy has no rules, so kube-apiserver rejects it' }
   const text = decided(decision)
-  const remarks = rejection === undefined ? [] : [`kube-apiserver rejects the policy: ${rejection}`]
+  const notes = rejection === undefined ? [] : [`kube-apiserver rejects the policy: ${rejection}`]
   const cause = template ? 'template values' : 'unreadable text'
   if (open.length > 0) {
     const rules = `Rule${open.length > 1 ? 's' : ''} ${formatIndexRanges(open.map(({ index }) => index))}`
     const otherwise = rule ? `rule ${rule.index + 1} matches, with ${levelInWords(rule)}` : 'no rule matches'
-    return { text: `${rules} may match, depending on ${cause}`, remarks: [`Otherwise ${otherwise}`, ...remarks] }
+    return { text: `${rules} may match, depending on ${cause}`, notes: [`Otherwise ${otherwise}`, ...notes] }
   }
-  if (policy.incomplete) remarks.push(`${capitalize(cause)} can change the answer`)
+  if (policy.incomplete) notes.push(`${capitalize(cause)} can change the answer`)
   return {
     text: rejection === undefined ? text : `As written, ${text.toLowerCase().slice(0, 1)}${text.slice(1)}`,
-    remarks,
+    notes,
   }
 }
 

@@ -24,10 +24,10 @@ export function explainAuditInUnknownNamespace(
   return {
     ...answer,
     reason() {
-      const { text, remarks = [] } = answer.reason()
+      const { text, notes = [] } = answer.reason()
       return {
         text: `The level is ${answer.outcome.level}, unless the pod is in ${joinShortList(differing, 'or')}`,
-        remarks: [text, ...remarks],
+        notes: [text, ...notes],
       }
     },
     outcome: { ...answer.outcome, dependsOn: ['the namespace of the pod', ...answer.outcome.dependsOn] },

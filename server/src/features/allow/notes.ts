@@ -86,10 +86,10 @@ export function* listAssumptions(
   )
   const described = yield* mapTask(answers.flat(), answer => answer.about())
   // These say why a connection can still fail, such as a source without DNS.
-  const remarks = answers
+  const notes = answers
     .flat()
     .flatMap(answer =>
-      answer.kind === 'network-policy' && answer.outcome.allowed === true ? formatVerdict(answer).remarks : [],
+      answer.kind === 'network-policy' && answer.outcome.allowed === true ? formatVerdict(answer).reasonNotes : [],
     )
-  return [...new Set([...remarks, ...described.flatMap(about => formatTargetLines({ ...about, targets: [] }))])]
+  return [...new Set([...notes, ...described.flatMap(about => formatTargetLines({ ...about, targets: [] }))])]
 }

@@ -109,11 +109,11 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
   const hasDisableComment = document.document.comments.some(({ text }) => text.includes('whichrule-disable'))
   const isRuleOff = hasDisableComment ? undefined : (ruleId: string) => isOff({ rule: ruleId }, options)
   const findings = yield* collectFindings(uri, document, supported, { ...settings, isRuleOff })
-  const { kept, remarks } = applyDisableComments(document, findings)
+  const { kept, notes } = applyDisableComments(document, findings)
   const known = isIncomplete ? undefined : snapshot
   const expectations = yield* checkExpectations(uri, document, supported, { ...options, snapshot: known })
   const inComments = [
-    ...locateTextFindings(uri, document, 'comment', remarks),
+    ...locateTextFindings(uri, document, 'comment', notes),
     ...expectations.flatMap(expectation => locateFindings(expectation.host, 'comment', expectation.findings)),
   ]
   // Severities are applied last, so that a comment for a rule that is switched off does not count as unused.

@@ -3,15 +3,15 @@ import { ruleIds } from '../../rules/index.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { lineAt } from '../../yaml/lines.ts'
 import type { LocatedFinding } from './problems.ts'
-import type { SuppressionRemark } from './suppression/remarks.ts'
+import type { SuppressionNote } from './suppression/notes.ts'
 import { applySuppressions } from './suppression/suppress.ts'
 
 /** Applies the document's "disable" comments to its problems, and finds problems in these comments. */
 export function applyDisableComments(
   { document, line }: StreamDocument,
   findings: readonly LocatedFinding[],
-): { kept: LocatedFinding[]; remarks: Finding[] } {
-  const { kept, remarks } = applySuppressions(
+): { kept: LocatedFinding[]; notes: Finding[] } {
+  const { kept, notes } = applySuppressions(
     document.comments,
     offset => lineAt(document.lineStarts, offset),
     findings,
@@ -22,11 +22,11 @@ export function applyDisableComments(
       ruleIds,
     },
   )
-  return { kept, remarks: remarks.map(toFinding) }
+  return { kept, notes: notes.map(toFinding) }
 }
 
-const toFinding = ({ span, fix, ...remark }: SuppressionRemark): Finding => ({
-  ...remark,
+const toFinding = ({ span, fix, ...note }: SuppressionNote): Finding => ({
+  ...note,
   at: { path: [], part: 'value', span },
   ...(fix && { fixes: [{ title: fix.title, preferred: true, changes: [], edits: [fix] }] }),
 })

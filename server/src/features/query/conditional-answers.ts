@@ -1,6 +1,6 @@
 /** Adds to an answer what it depends on, and what kube-apiserver rejects. */
 
-import { type ExplanationDraft, type Reason, type StepDraft, withRemarks } from '../../analyzers/explanation.ts'
+import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../analyzers/explanation.ts'
 import { joinShortList } from '../../analyzers/quoting.ts'
 import { titleOfTarget } from '../../api/answer-notes.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -50,7 +50,7 @@ export function withConditions(answer: ExplanationDraft, conditions: readonly Co
     : { ...answer, reason, outcome: { ...answer.outcome, ...changed } }
 }
 
-/** "Allowed in overlays/dev. Denied in overlays/prod"; undefined if all have the same word. Long lists become a remark. */
+/** "Allowed in overlays/dev. Denied in overlays/prod"; undefined if all have the same word. Long lists become a note. */
 export function describeAlternatives<T>(
   values: readonly NamedValue<T>[],
   wordFor: (value: T) => string,
@@ -66,7 +66,7 @@ export function describeAlternatives<T>(
   const [complete, short] = [sentences(Infinity), sentences(1)]
   return complete.length <= DISPLAY_LIMITS.reason || complete === short
     ? { text: complete }
-    : { text: short, remarks: [complete] }
+    : { text: short, notes: [complete] }
 }
 
 /** "NetworkPolicy db" */
@@ -102,7 +102,7 @@ export function withRejection(
     reason: () =>
       isOwnBinding && answer.trace().length === 0
         ? describeOnlyBinding(object, value)
-        : withRemarks(answer.reason(), describeRejection(object)),
+        : withNotes(answer.reason(), describeRejection(object)),
     trace: () => [note, ...answer.trace()],
   }))
 }
@@ -110,7 +110,7 @@ export function withRejection(
 /** "No binding applies" would hide that the files have one. `asIfAccepted` says what would be missing even with it. */
 const describeOnlyBinding = (binding: KubernetesObject, asIfAccepted: readonly ExplanationDraft[]): Reason => ({
   text: `${describeRejection(binding)}, and no other binding applies`,
-  remarks: asIfAccepted.map(answer => `If it were accepted: ${answer.reason().text}`),
+  notes: asIfAccepted.map(answer => `If it were accepted: ${answer.reason().text}`),
 })
 
 /** The answer if no object is left, or none can be built. */

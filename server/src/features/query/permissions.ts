@@ -188,7 +188,7 @@ interface Compared<R extends Row, Default> extends List<R, Default> {
 
 /**
  * Adds two fingerprints to the list of one cluster, so that alternatives with the same result can be shown once. The
- * remark that the files name no namespace does not make a list different, so it is left out.
+ * note that the files name no namespace does not make a list different, so it is left out.
  */
 function withFingerprints<R extends Row, Default>(list: List<R, Default>, namespace: string): Compared<R, Default> {
   const { rows, dependsOn } = list

@@ -1,6 +1,6 @@
 /** Answers for which the files are not enough: no target is about the question, or an error shows what the cluster does. */
 
-import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
+import { type ExplanationDraft, type Reason, withNotes } from '../../analyzers/explanation.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Participant } from '../../analyzers/reads.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
@@ -31,7 +31,7 @@ export function withoutVerdict(
     const { suggestion } = draft.reason()
     return {
       text: `These files have nothing about ${listOr(titlesOf(participants))}`,
-      remarks: [...(suggestion ? [`Did you mean ${suggestion.names}?`] : []), ...unreadRemarks(gaps, snapshot)],
+      notes: [...(suggestion ? [`Did you mean ${suggestion.names}?`] : []), ...unreadNotes(gaps, snapshot)],
       suggestion,
     }
   }
@@ -58,7 +58,7 @@ const TITLES = { account: 'ServiceAccount ', user: 'User ', group: 'Group ', pod
 
 const reasonsOf = (gaps: readonly Gap[]): string[] => [...new Set(gaps.map(({ reason }) => reason))]
 
-const unreadRemarks = (gaps: readonly Gap[], snapshot: Snapshot): string[] => [
+const unreadNotes = (gaps: readonly Gap[], snapshot: Snapshot): string[] => [
   ...notesOnUnread(snapshot),
   ...(gaps.length > 0 ? [`They lack ${formatShortList(reasonsOf(gaps), unquoted)}`] : []),
 ]
@@ -93,17 +93,17 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
       gaps.length > 0
         ? [`The cause can be in ${formatShortList(reasonsOf(gaps), unquoted)}`]
         : ['They may not be applied yet']
-    const remarks = [`But ${words.event}, so the cluster must differ from these files`, ...causes]
-    return { ...draft, reason: () => withRemarks(draft.reason(), ...remarks), clusterDifference: remarks }
+    const notes = [`But ${words.event}, so the cluster must differ from these files`, ...causes]
+    return { ...draft, reason: () => withNotes(draft.reason(), ...notes), clusterDifference: notes }
   }
   const notes = [
     ...conditions.map(formatUnchecked),
     ...(hasNoTarget ? [`These files have nothing about ${words.about}`, ...notesOnUnread(snapshot)] : []),
   ]
   const reason = (): Reason => {
-    if (draft.outcome.allowed === false) return withRemarks(draft.reason(), ...notes)
-    const { text, remarks = [], suggestion } = draft.reason()
-    return { text: `${words.source} shows it, and ${words.open}`, remarks: [text, ...remarks, ...notes], suggestion }
+    if (draft.outcome.allowed === false) return withNotes(draft.reason(), ...notes)
+    const { text, notes: reasonNotes = [], suggestion } = draft.reason()
+    return { text: `${words.source} shows it, and ${words.open}`, notes: [text, ...reasonNotes, ...notes], suggestion }
   }
   const denied = { allowed: false, dependsOn: [] }
   if (draft.kind === 'rbac') return { ...draft, reason, outcome: { ...draft.outcome, ...denied } }

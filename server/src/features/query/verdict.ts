@@ -32,28 +32,28 @@ export function answerInWords(answer: ExplanationDraft): string {
   return [word.toLowerCase(), extent ?? []].flat().join(' ')
 }
 
-/** The texts of an answer: its headline, its reason and remarks, and all of these in one line as `verdict`. */
+/** The texts of an answer: its headline, its reason and notes, and all of these in one line as `verdict`. */
 export function formatVerdict(
   answer: ExplanationDraft,
-): Pick<Explanation, 'word' | 'extent' | 'reason' | 'remarks' | 'verdict' | 'suggestion'> {
+): Pick<Explanation, 'word' | 'extent' | 'reason' | 'reasonNotes' | 'verdict' | 'suggestion'> {
   const headline = chooseVerdictWord(answer)
   const { suggestion, ...texts } = answer.reason()
-  const [reason, ...remarks] = sentencesOf(texts)
-  const line = [reason, ...remarks].reduce((before, next) => `${withPeriod(before)} ${next}`)
+  const [reason, ...notes] = sentencesOf(texts)
+  const line = [reason, ...notes].reduce((before, next) => `${withPeriod(before)} ${next}`)
   return {
     ...headline,
     reason,
-    remarks,
+    reasonNotes: notes,
     verdict: `${formatHeadline(headline)}: ${line}`,
     ...(suggestion && { suggestion }),
   }
 }
 
 /** If an answer is only likely, what it depends on comes first. */
-function sentencesOf({ text, remarks = [], likely, conditions = [], gaps = [] }: Reason): [string, ...string[]] {
+function sentencesOf({ text, notes = [], likely, conditions = [], gaps = [] }: Reason): [string, ...string[]] {
   const [when, unknown] = [listAnd(conditions), listAnd(gaps)]
   const caveats = unknown ? [`${capitalize(unknown)} can also change the answer`] : []
-  if (likely === undefined) return [text, ...(when ? [`This assumes that ${when}`] : []), ...caveats, ...remarks]
-  if (when) return [`It is ${likely} if ${when}`, text, ...caveats, ...remarks]
-  return [`It would be ${likely}, but ${unknown} can change that`, text, ...remarks]
+  if (likely === undefined) return [text, ...(when ? [`This assumes that ${when}`] : []), ...caveats, ...notes]
+  if (when) return [`It is ${likely} if ${when}`, text, ...caveats, ...notes]
+  return [`It would be ${likely}, but ${unknown} can change that`, text, ...notes]
 }

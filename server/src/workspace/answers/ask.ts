@@ -24,14 +24,14 @@ import { describeAuditMode } from './audit-mode.ts'
 import type { ComparedAnswer, Condition } from './compare.ts'
 import { createQueryContext, type QueryContext, type SnapshotQuery } from './context.ts'
 import { findGapConditions } from './gaps.ts'
-import { describeTargets, notesOnUnread } from './provenance.ts'
 import {
   describeCutSearches,
   describeLeftOut,
   describeRejectedBuilds,
   describeSwitches,
   type Outcome,
-} from './remarks.ts'
+} from './notes.ts'
+import { describeTargets, notesOnUnread } from './provenance.ts'
 import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
 
 export interface SnapshotAnswer<T> extends ComparedAnswer<T> {
@@ -159,8 +159,8 @@ function* describeProvenance<T>(
   // An answer to a request names the condition of a gap, so the cause is a note. A list names the cause itself.
   const causes = query.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
   const isDenied = query.connectionOf?.(answer.value)?.allowed === false && !query.isObserved
-  const switchRemarks = yield* describeSwitches(context, outcome)
-  const switches = switchRemarks.flatMap(({ values }) => values ?? [])
+  const switchNotes = yield* describeSwitches(context, outcome)
+  const switches = switchNotes.flatMap(({ values }) => values ?? [])
   const leftOut = yield* describeLeftOut(context, outcome)
   const needsDownload = gapsByCluster.flat().some(gap => gap.needsDownload)
   return {
@@ -170,7 +170,7 @@ function* describeProvenance<T>(
       ...causes,
       ...describeRejectedBuilds(context, outcome),
       ...(isDenied ? yield* describeAuditMode(snapshot, outcome.shown) : []),
-      ...switchRemarks.map(({ text }) => text),
+      ...switchNotes.map(({ text }) => text),
       ...leftOut.notes,
     ],
     ...(leftOut.notShown.length > 0 && { notShown: leftOut.notShown }),

@@ -20,7 +20,7 @@ const findAuditModeLine = memoizeByObject((file: SourceFile): number | undefined
 })
 
 /**
- * The remark for a denied connection, if the files of its cluster switch the audit mode on. The setting can be in any form of
+ * The note for a denied connection, if the files of its cluster switch the audit mode on. The setting can be in any form of
  * values, also for a chart that is not at hand, so this searches their text.
  */
 export function* describeAuditMode(snapshot: Snapshot, { targets }: ChosenCluster): Task<string[]> {

@@ -12,7 +12,7 @@
  *
  * 1. List: all five are targets.
  * 2. Choose: the overlays and e2e/old-release.yaml have the account.
- * 3. Rank: the plain file repeats objects of the overlays, so it loses. It is a remark if it answers differently.
+ * 3. Rank: the plain file repeats objects of the overlays, so it loses. It is a note if it answers differently.
  * 4. Group: the overlays define the same objects, so they are two clusters. platform/roles joins each of them.
  * 5. Compare: both clusters have the account, so both are asked. If they disagree, the answer is "depends".
  *

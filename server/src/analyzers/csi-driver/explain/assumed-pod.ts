@@ -3,7 +3,7 @@ import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { EXAMPLES } from '../../../request/problem.ts'
 import type { CheckContext } from '../../context.ts'
-import { type ExplanationDraft, withRemarks } from '../../explanation.ts'
+import { type ExplanationDraft, withNotes } from '../../explanation.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { readDriverWithDefaults } from '../driver-of.ts'
 import type { MountFacts, Unresolved } from './facts.ts'
@@ -32,8 +32,8 @@ function missingDriver(driver: string, names: readonly string[]): Unresolved {
   return { problem: ({ source }) => `There is no ${missing} in ${source}. ${advice}`, missing }
 }
 
-export function withAssumedPodRemark(answer: ExplanationDraft, { volume, pod }: MountFacts): ExplanationDraft {
+export function withAssumedPodNote(answer: ExplanationDraft, { volume, pod }: MountFacts): ExplanationDraft {
   const fsGroup = pod.fsGroup === undefined ? 'no fsGroup' : `fsGroup ${pod.fsGroup}`
   const note = `No pod was given, so this is the answer for one with ${volume.inline ? 'an inline' : 'a PVC-backed'} volume and ${fsGroup}`
-  return { ...answer, reason: () => withRemarks(answer.reason(), note) }
+  return { ...answer, reason: () => withNotes(answer.reason(), note) }
 }

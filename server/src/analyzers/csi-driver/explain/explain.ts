@@ -6,7 +6,7 @@ import type { ExplainContext } from '../../context.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { driversByName } from '../driver-of.ts'
 import { admitDriver, NOTHING_TAKEN } from './admission.ts'
-import { assumeMountFacts, withAssumedPodRemark } from './assumed-pod.ts'
+import { assumeMountFacts, withAssumedPodNote } from './assumed-pod.ts'
 import type { MountFacts } from './facts.ts'
 import { isVolumeFullySpecified, mountFactsOfRequest } from './given.ts'
 import { toMountOutcome } from './outcome.ts'
@@ -31,7 +31,7 @@ export function createMountExplainer(
     const resolved = request.isPodAssumed ? assumeMountFacts(request, drivers, context) : resolveMount(request, context)
     if ('problem' in resolved) return [explainUnresolvedMount(resolved, objects[0] ?? missingDriver(), context.cluster)]
     const answers = yield* explanationsOf(resolved, drivers)
-    return request.isPodAssumed ? answers.map(answer => withAssumedPodRemark(answer, resolved)) : answers
+    return request.isPodAssumed ? answers.map(answer => withAssumedPodNote(answer, resolved)) : answers
   }
 }
 

@@ -121,8 +121,8 @@ export function formatRemedyTitle(
 ): string {
   const connection = `${listAnd(ports.map(formatNeededPort))} from ${endInWords(from)} to ${endInWords(to)}`
   const unlabeled = [from, to].find(lacksLabels)
-  const remark = unlabeled ? ` (no file shows the labels of ${unlabeled.title})` : ''
-  return `Allow ${connection} in ${placesInWords(edits)}${remark}`
+  const note = unlabeled ? ` (no file shows the labels of ${unlabeled.title})` : ''
+  return `Allow ${connection} in ${placesInWords(edits)}${note}`
 }
 
 const endInWords = (end: Endpoint): string =>

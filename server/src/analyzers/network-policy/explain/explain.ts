@@ -6,7 +6,7 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { isAnyPod } from '../../../request/connection.ts'
 import type { ExplainContext } from '../../context.ts'
-import { type ExplanationDraft, type StepDraft, withRemarks } from '../../explanation.ts'
+import { type ExplanationDraft, type StepDraft, withNotes } from '../../explanation.ts'
 import { listNameMistakeReasons } from '../../unknown-names.ts'
 import { createEvaluator } from '../evaluate/evaluator.ts'
 import { indexPolicies, policiesByNamespace } from '../evaluate/policies.ts'
@@ -57,12 +57,12 @@ export function createConnectionExplainer(
     const object = chosen && (answering(chosen.evaluated) ?? objects[0] ?? anyOf(cluster))
     if (!object) return []
     const draft = explanationOf(request, chosen, { evaluate, object, cluster })
-    const remarks = () => [
+    const notes = () => [
       ...otherCausesOfFailure(chosen.evaluated, evaluator, cluster),
       ...chosen.assumptions,
-      ...chosen.remarks,
+      ...chosen.notes,
     ]
-    return [{ ...draft, reason: () => withRemarks(draft.reason(), ...remarks()) }]
+    return [{ ...draft, reason: () => withNotes(draft.reason(), ...notes()) }]
   }
 }
 
@@ -72,18 +72,18 @@ interface PlacedAnswer extends SuggestedConnection {
 }
 
 /** The last answer is for a namespace without policies, so it has the least to tell. `condition` is "" if all agree. */
-function chooseAnswer(answers: readonly PlacedAnswer[]): (PlacedAnswer & { remarks: string[] }) | undefined {
+function chooseAnswer(answers: readonly PlacedAnswer[]): (PlacedAnswer & { notes: string[] }) | undefined {
   const last = answers.at(-1)
   if (!last) return undefined
   const differing = answers.find(({ evaluated }) => resultOf(evaluated) !== resultOf(last.evaluated))
-  if (differing) return { ...differing, remarks: [] }
+  if (differing) return { ...differing, notes: [] }
   const isByPolicies = ({ evaluated }: PlacedAnswer) => evaluated.outcome.byPolicies.length > 0
   const telling = isByPolicies(last) ? undefined : answers.find(isByPolicies)
-  if (!telling) return { ...last, condition: '', remarks: [] }
+  if (!telling) return { ...last, condition: '', notes: [] }
   return {
     ...telling,
     condition: '',
-    remarks: [`This is the reason if ${telling.condition}; elsewhere, the answer is the same`],
+    notes: [`This is the reason if ${telling.condition}; elsewhere, the answer is the same`],
   }
 }
 

@@ -10,7 +10,7 @@ import { findBodyCheck } from '../../../request/body.ts'
 import { formatResource } from '../../../request/format-request.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { type ExplanationDraft, type Reason, type StepDraft, withRemarks } from '../../explanation.ts'
+import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../explanation.ts'
 import { grantedVerbsInWords, permissionTargetInWords } from '../../permission-words.ts'
 import { joinShortList, quoteIfNeeded } from '../../quoting.ts'
 import { listOwnerPermissions, listSignerPermissions } from '../evaluate/admission.ts'
@@ -68,11 +68,11 @@ function explainEscalation(
   const why = (asked: RequestAttributes) =>
     `For ${neededRequestsInWords([asked])}: ${rbacDecisionInWords(authorize(asked, index), asked).text}`
   const denial = absentRole
-    ? { text: `${absentRole} does not exist`, remarks: [create] }
-    : { text: limit, remarks: [`${user} lacks ${lacks}`, `Grant these, or ${instead}`] }
+    ? { text: `${absentRole} does not exist`, notes: [create] }
+    : { text: limit, notes: [`${user} lacks ${lacks}`, `Grant these, or ${instead}`] }
   return answerOf(object, dependsOn, index, {
     limit,
-    denial: () => withRemarks(denial, ...(first ? [why(first)] : [])),
+    denial: () => withNotes(denial, ...(first ? [why(first)] : [])),
     check: 'escalation prevention',
     needed: shown,
   })
@@ -143,7 +143,7 @@ function answerOf(
   return {
     kind: 'rbac',
     object,
-    reason: () => (isOpen ? { text: `The answer depends on ${listAnd(dependsOn)}`, remarks: [limit] } : denial()),
+    reason: () => (isOpen ? { text: `The answer depends on ${listAnd(dependsOn)}`, notes: [limit] } : denial()),
     outcome: { allowed: isOpen && 'depends', dependsOn, check },
     trace: () => needed.map(stepOf),
   }

@@ -9,7 +9,7 @@ import { type RequestAttributes, toAuthorizationAttributes } from '../../../requ
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/user.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import type { CheckContext, ExplainContext } from '../../context.ts'
-import { type ExplanationDraft, withRemarks } from '../../explanation.ts'
+import { type ExplanationDraft, withNotes } from '../../explanation.ts'
 import { hasConditions } from '../../truth.ts'
 import { listNameMistakeReasons, type UnknownName, withUnknownNames } from '../../unknown-names.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
@@ -72,7 +72,7 @@ export function createRbacExplainer(
 
 /** The files cannot show why the request failed, and "Allowed" would contradict the event. */
 function explainRejection(rejection: string, object: KubernetesObject): ExplanationDraft {
-  const reason = () => ({ text: 'The event has status 403', remarks: [withoutPeriod(rejection)] })
+  const reason = () => ({ text: 'The event has status 403', notes: [withoutPeriod(rejection)] })
   return { kind: 'rbac', object, reason, outcome: { allowed: false, dependsOn: [] }, trace: () => [] }
 }
 
@@ -137,7 +137,7 @@ function explanationOf(
     kind: 'rbac',
     object,
     reason: () =>
-      withRemarks(
+      withNotes(
         withWebhookReason(rbacDecisionInWords(decision, attributes, preview), bucket),
         ...listing,
         ...added,
@@ -177,7 +177,7 @@ function rejectedFor(
       object,
       reason: () => ({
         text: reason,
-        remarks: [rbacDecisionInWords(decision, asked).text],
+        notes: [rbacDecisionInWords(decision, asked).text],
       }),
       outcome: { allowed, dependsOn },
       trace: () => [

@@ -32,8 +32,8 @@ export function explainWithUnknownGroups(
   return {
     ...answer,
     reason() {
-      const { text, remarks = [] } = member.reason()
-      return { text: `The error does not say ${reason}`, remarks: [`In ${quoteIfNeeded(first)}: ${text}`, ...remarks] }
+      const { text, notes = [] } = member.reason()
+      return { text: `The error does not say ${reason}`, notes: [`In ${quoteIfNeeded(first)}: ${text}`, ...notes] }
     },
     outcome: { ...answer.outcome, allowed: 'depends', dependsOn: [reason, ...answer.outcome.dependsOn] },
   }

@@ -1,6 +1,6 @@
 import type { Comment } from '../../../yaml/tree.ts'
 import { cannotBeDisabled, isOwnLine, readSuppression, type SuppressionComment } from './comment.ts'
-import { remarksOnComment, remarksOnRule, type SuppressionEntry, type SuppressionRemark } from './remarks.ts'
+import { notesOnComment, notesOnRule, type SuppressionEntry, type SuppressionNote } from './notes.ts'
 
 /** How to read the caller's problems. Lines are numbered as by `lineOf`. */
 export interface Suppressible<P> {
@@ -21,20 +21,20 @@ export function applySuppressions<P>(
   lineOf: (offset: number) => number,
   problems: readonly P[],
   describe: Suppressible<P>,
-): { kept: P[]; remarks: SuppressionRemark[] } {
+): { kept: P[]; notes: SuppressionNote[] } {
   const suppressions = comments.map(readSuppression).filter(item => item !== undefined)
-  if (suppressions.length === 0) return { kept: [...problems], remarks: [] }
+  if (suppressions.length === 0) return { kept: [...problems], notes: [] }
   const targetOf = nextContentLine(comments, lineOf, describe.text)
   const entries = suppressions.flatMap(item => (item.scope === 'unknown' ? [] : entriesOf(item, lineOf, targetOf)))
   const table: EntryTable = new Map(entries.toReversed().map(entry => [suppressionKey(entry.id, entry.line), entry]))
   const kept = problems.filter(problem => !isSuppressed(problem, table, describe))
   // After a syntax error few problems are reported, so the effect of the comments is unknown.
   const broken = problems.some(problem => describe.rule(problem) === 'yaml/syntax')
-  const remarks = [
-    ...suppressions.flatMap(remarksOnComment),
-    ...entries.flatMap(entry => remarksOnRule(entry, describe, broken)),
+  const notes = [
+    ...suppressions.flatMap(notesOnComment),
+    ...entries.flatMap(entry => notesOnRule(entry, describe, broken)),
   ]
-  return { kept, remarks: remarks.sort((a, b) => a.span.start - b.span.start) }
+  return { kept, notes: notes.sort((a, b) => a.span.start - b.span.start) }
 }
 
 /** The first entry for each rule and line. Others for the same are not needed. */

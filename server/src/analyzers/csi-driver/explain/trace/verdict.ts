@@ -12,10 +12,10 @@ import type { ShownMount } from './shown-mount.ts'
 
 /** "vault.csi.example.com gets tokens for vault in secrets" */
 export function buildMountReason(shown: ShownMount): Reason {
-  const [text = '', ...remarks] = sentencesOf(shown)
-  if (!shown.taken.incomplete) return { text, remarks }
+  const [text = '', ...notes] = sentencesOf(shown)
+  if (!shown.taken.incomplete) return { text, notes }
   const cause = shown.object?.document.template ? 'Template values' : 'An unreadable part of the files'
-  return { text, remarks: [`${cause} can change the answer`, ...remarks] }
+  return { text, notes: [`${cause} can change the answer`, ...notes] }
 }
 
 function sentencesOf(shown: ShownMount): string[] {

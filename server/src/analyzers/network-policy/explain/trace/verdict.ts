@@ -81,9 +81,9 @@ export function describeConnectionVerdict(
   )
   const reason = {
     text,
-    remarks: [
+    notes: [
       ...details,
-      ...(isUnread ? [] : deciding.flatMap(remarksOn)),
+      ...(isUnread ? [] : deciding.flatMap(notesOn)),
       ...new Set(sides.flatMap(rejectionsOf)),
       ...(ports?.notes ?? []),
       ...[opposites.ipBlocks, opposites.namespaceLabels, opposites.untried].filter(line => line !== undefined),
@@ -97,7 +97,7 @@ export function describeConnectionVerdict(
 }
 
 /** The rules that have passed it on, and those behind which a proxy filters. */
-function remarksOn({ side, passes, ruling, policies, verdict }: SideResult): string[] {
+function notesOn({ side, passes, ruling, policies, verdict }: SideResult): string[] {
   const passed = passes.filter(pass => pass.evaluation !== ruling?.evaluation)
   const allowing = policies.flatMap(policy =>
     policy.allows === false

@@ -23,7 +23,7 @@ export function rbacDecisionInWords(
   if (byDefault) return { text: `Every cluster grants ${byDefault.role} to ${byDefault.subject}` }
   if (request.user === undefined) return { text: 'Authentication failed, so there is no user' }
   const [first, ...more] = bindings.filter(({ answer }) => (decision.allowed ? answer === true : hasConditions(answer)))
-  if (!first) return { text: denialInWords(decision, request, preview), remarks: namesakeRemarks(decision, request) }
+  if (!first) return { text: denialInWords(decision, request, preview), notes: namesakeNotes(decision, request) }
   const { binding, given, rule } = first
   const others =
     more.length > 0
@@ -31,15 +31,15 @@ export function rbacDecisionInWords(
           `${countInWords(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`,
         ]
       : []
-  if (decision.allowed) return { text: grantInWords(first), remarks: others }
+  if (decision.allowed) return { text: grantInWords(first), notes: others }
   if (rule || (given.role && !given.isCut))
     return {
       text: `A template fills in part of ${binding.title} or its role`,
-      remarks: [`It ${bindingResultInWords(first, request)}`, ...others],
+      notes: [`It ${bindingResultInWords(first, request)}`, ...others],
     }
   return {
     text: `${binding.title} grants ${given.title}, ${unknownRoleInWords(given)}`,
-    remarks: [...others, `Otherwise it is denied: ${denialInWords(decision, request, preview)}`],
+    notes: [...others, `Otherwise it is denied: ${denialInWords(decision, request, preview)}`],
   }
 }
 
@@ -97,10 +97,10 @@ function notGranted(bindings: readonly BindingResult[]): string {
 }
 
 /** A subject with the wrong namespace or kind leaves the user without any binding. */
-function namesakeRemarks({ bindings, outside, forOthers }: RbacDecision, { user = '' }: RequestAttributes): string[] {
+function namesakeNotes({ bindings, outside, forOthers }: RbacDecision, { user = '' }: RequestAttributes): string[] {
   const account = parseServiceAccountUser(user)
   if (!account || bindings.length + outside.length > 0) return []
-  const remarks = forOthers().flatMap(({ binding }) =>
+  const notes = forOthers().flatMap(({ binding }) =>
     binding.model.subjects
       .filter(({ name }) => name === account.name)
       .map(
@@ -108,5 +108,5 @@ function namesakeRemarks({ bindings, outside, forOthers }: RbacDecision, { user 
           `${binding.title} is for ${subjectInWords(subject, binding.namespace)}, which only has the same name`,
       ),
   )
-  return remarks.slice(0, 1)
+  return notes.slice(0, 1)
 }

@@ -1,6 +1,6 @@
 import type { RbacOutcome } from '../../../../api/explanation.ts'
 import { capitalize } from '../../../../base/wording.ts'
-import { type Reason, withRemarks } from '../../../explanation.ts'
+import { type Reason, withNotes } from '../../../explanation.ts'
 import type { BucketResult } from './results.ts'
 
 /** The decision of RBAC, and then of the webhook if it is called. */
@@ -20,8 +20,8 @@ export const isWebhookDeciding = (evaluated: BucketResult | undefined): boolean 
 export function withWebhookReason(rbac: Reason, evaluated: BucketResult | undefined): Reason {
   if (!evaluated || evaluated.steps.length === 0 || evaluated.outcome.webhook === 'not-reached') return rbac
   const { webhook, reason, by } = evaluated.outcome
-  if (webhook === 'not-called') return withRemarks(rbac, capitalize(reason))
-  if (!isWebhookDeciding(evaluated)) return withRemarks(rbac, `The webhook also allows it: ${reason}`)
+  if (webhook === 'not-called') return withNotes(rbac, capitalize(reason))
+  if (!isWebhookDeciding(evaluated)) return withNotes(rbac, `The webhook also allows it: ${reason}`)
   const unknown =
     by === 'unlabelled' ? "the object's labels, which are unknown" : 'an annotation that a template fills in'
   const what = evaluated.depends

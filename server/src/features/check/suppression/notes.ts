@@ -18,7 +18,7 @@ export interface SuppressionEntry extends NamedRule {
 }
 
 /** A problem with a suppression comment. The fix replaces one span of the document. */
-export interface SuppressionRemark {
+export interface SuppressionNote {
   rule: 'suppression/unused' | 'suppression/unknown-rule'
   severity: Severity
   message: string
@@ -28,7 +28,7 @@ export interface SuppressionRemark {
 }
 
 /** Reports an unknown comment, or one without a rule. */
-export function remarksOnComment(item: SuppressionComment | UnknownComment): SuppressionRemark[] {
+export function notesOnComment(item: SuppressionComment | UnknownComment): SuppressionNote[] {
   if (item.scope === 'unknown') {
     const message = `"${item.word.id}" has no effect. Use whichrule-disable-next-line (for one line) or whichrule-disable (for the document).`
     return [{ rule: 'suppression/unknown-rule', severity: 'warning', message, span: item.word.span }]
@@ -39,11 +39,11 @@ export function remarksOnComment(item: SuppressionComment | UnknownComment): Sup
 }
 
 /** Reports a rule that does not exist, cannot be disabled, or reports nothing for the comment to hide. */
-export function remarksOnRule(
+export function notesOnRule(
   entry: SuppressionEntry,
   { ruleIds, text }: { ruleIds: ReadonlySet<string>; text: string },
   broken: boolean,
-): SuppressionRemark[] {
+): SuppressionNote[] {
   if (entry.used) return []
   if (!ruleIds.has(entry.id)) return [unknownRule(entry, ruleIds)]
   if (broken) return []
@@ -55,7 +55,7 @@ export function remarksOnRule(
   return [{ rule: 'suppression/unused', severity: 'hint', message, span: entry.span, tags, ...(fix && { fix }) }]
 }
 
-function unknownRule(entry: SuppressionEntry, ruleIds: ReadonlySet<string>): SuppressionRemark {
+function unknownRule(entry: SuppressionEntry, ruleIds: ReadonlySet<string>): SuppressionNote {
   const guess = findNearestWord(entry.id, ruleIds)
   const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
   return {
@@ -68,7 +68,7 @@ function unknownRule(entry: SuppressionEntry, ruleIds: ReadonlySet<string>): Sup
 }
 
 /** Only if the comment names no other rules. */
-function removal(entry: SuppressionEntry, text: string): SuppressionRemark['fix'] {
+function removal(entry: SuppressionEntry, text: string): SuppressionNote['fix'] {
   if (entry.from.rules.length > 1) return undefined
   return { title: 'Remove the comment', span: spanWithLine(entry.from.comment, text), newText: '' }
 }

@@ -33,13 +33,13 @@ export interface Outcome<T> {
   answer: ComparedAnswer<T>
 }
 
-export type SwitchRemark = { text: string } & Partial<Pick<Switch, 'values'>>
+export type SwitchNote = { text: string } & Partial<Pick<Switch, 'values'>>
 
 /** What is switched off, and would change the answer. */
 export function* describeSwitches<T>(
   { snapshot, query, ask }: QueryContext<T>,
   { shown, answer }: Outcome<T>,
-): Task<SwitchRemark[]> {
+): Task<SwitchNote[]> {
   const { wordFor, analyzer, participants } = query
   if (!wordFor || answer.conditions.length > 0 || query.isFinal?.(answer.value)) return []
   // An end that nothing has leaves the answer open, and the values may only have switched it off.
@@ -49,7 +49,7 @@ export function* describeSwitches<T>(
   const needsEnd = lacksEnd && wordFor(answer.value) === 'depends'
   const kinds = [...listPolicyKinds(analyzer.id), ...(needsEnd ? WORKLOAD_KINDS : [])]
   const { switches, together, untried } = yield* findSwitchedOffParts(snapshot, shown, kinds)
-  const describe = function* ({ title, cluster, values }: Switch): Task<SwitchRemark[]> {
+  const describe = function* ({ title, cluster, values }: Switch): Task<SwitchNote[]> {
     const { value } = yield* ask([cluster])
     const isOther = !query.isSame(value, answer.value) && wordFor(value) !== 'depends'
     return isOther ? [{ text: `With ${title}: ${wordFor(value)}`, ...(values && { values }) }] : []
@@ -61,8 +61,8 @@ export function* describeSwitches<T>(
     distinctBy([...switches, ...ofRules], ({ title }) => title),
     describe,
   )).flat()
-  const remarks = alone.length === 0 && together ? yield* describe(together) : alone
-  return untried > 0 ? [...remarks, { text: `Not tried: ${untried} more of the files that are switched off` }] : remarks
+  const notes = alone.length === 0 && together ? yield* describe(together) : alone
+  return untried > 0 ? [...notes, { text: `Not tried: ${untried} more of the files that are switched off` }] : notes
 }
 
 /** Names the kustomizations that kustomize rejects, as far as they build into the namespaces of the query. */
@@ -93,7 +93,7 @@ export function* describeCutSearches<T>(
   return cut.map(({ chart }) => formatCutSearch(chart))
 }
 
-/** The remarks on the targets that were not asked, and on those that were asked although no entry point applies them. */
+/** The notes on the targets that were not asked, and on those that were asked although no entry point applies them. */
 export function* describeLeftOut<T>(
   context: QueryContext<T>,
   outcome: Outcome<T>,
@@ -138,9 +138,9 @@ function* describeOtherVerdicts<T>(
     const cluster = joinGroup(snapshot, [...shown.targets, ...additions])
     return describeTrials(context, outcome, [{ targets: additions, isCopy: false, cluster }])
   }
-  const remarks = alone.length === 0 && additions.length > 1 ? yield* together() : alone
+  const notes = alone.length === 0 && additions.length > 1 ? yield* together() : alone
   const untried = leftOut.length - tried.length
-  return untried > 0 ? [...remarks, `Not tried: ${untried} more of the targets that were left out`] : remarks
+  return untried > 0 ? [...notes, `Not tried: ${untried} more of the targets that were left out`] : notes
 }
 
 /** A cluster with targets that were left out. */
@@ -150,7 +150,7 @@ interface Trial {
   cluster: ChosenCluster
 }
 
-/** One remark for each definite verdict that the answer does not have. */
+/** One note for each definite verdict that the answer does not have. */
 function* describeTrials<T>(
   { snapshot, query, ask }: QueryContext<T>,
   { answer }: Outcome<T>,
