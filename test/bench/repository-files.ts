@@ -38,7 +38,7 @@ const DASHBOARD = JSON.stringify(
   2,
 )
 
-/** Large files that no policy depends on, and a policy that the default values switch off. */
+/** Large files that no policy depends on, and a policy that the default values disable. */
 const CHART_EXTRAS = {
   'templates/crd.yaml': DEFINITION,
   'dashboards/main.json': DASHBOARD,

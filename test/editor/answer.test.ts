@@ -128,6 +128,6 @@ test('a person clicks the value that switches a policy on', async () => {
     await seeVerdict(code, 'Denied')
     await eventually(async () => assert.ok((await code.status()).includes('shop + networkPolicy.enabled=true')))
     assert.ok((await readLabels(code)).includes('This is with networkPolicy.enabled=true.'))
-    await code.screenshot('answer-switched-on')
+    await code.screenshot('answer-enabled')
   })
 })

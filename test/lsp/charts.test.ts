@@ -16,7 +16,7 @@ const rulesIn = (steps: readonly TraceStep[] = []): TraceStep[] =>
   )
 
 for (const where of ['node', 'browser'] as const) {
-  test(`${where}: an open template is switched on, and answers follow unsaved edits of the chart`, async () => {
+  test(`${where}: an open template is enabled, and answers follow unsaved edits of the chart`, async () => {
     const { explain, edit, placeOf } = await openChart({}, where)
     const { allowed, targets, assumptions, trace } = await explain(POLICY, REQUEST)
     assert.deepEqual([allowed, targets], [true, ['shop']])

@@ -96,25 +96,25 @@ test('A fix from before a change of the settings does what its title says, or no
   assert.equal((await resolve(client, titled(actions, 'Rename to "verbs"'))).edit, undefined)
 })
 
-const SWITCH = 'Disable audit/unreachable-rule for this line'
+const TOGGLE = 'Disable audit/unreachable-rule for this line'
 
 test('A rule is disabled by a comment above the line, with the same indentation', async () => {
   const text = `${HEAD}  - level: Meta|data\n  - level: None\n`
   const comment = '  # whichrule-disable-next-line audit/unreachable-rule -- \n'
-  assert.equal(await after(text, SWITCH), `${HEAD}${comment}  - level: Metadata\n  - level: None\n`)
+  assert.equal(await after(text, TOGGLE), `${HEAD}${comment}  - level: Metadata\n  - level: None\n`)
 })
 
 test('The comment has the line ending of the file', async () => {
   const text = `${HEAD}- level: Meta|data\n- level: None\n`.replaceAll('\n', '\r\n')
   assert.match(
-    await after(text, SWITCH),
+    await after(text, TOGGLE),
     /\r\n# whichrule-disable-next-line audit\/unreachable-rule -- \r\n- level: Metadata\r\n/,
   )
 })
 
 test('The comment disables the rule', async () => {
   const client = await startClient()
-  client.open(await after(`${HEAD}- level: Meta|data\n- level: None\n`, SWITCH))
+  client.open(await after(`${HEAD}- level: Meta|data\n- level: None\n`, TOGGLE))
   const report = await client.pull()
   // The consequence, a rule that never applies, still fades.
   assert.deepEqual(report.kind === 'full' && report.items.map(({ severity }) => severity), [4])

@@ -99,7 +99,7 @@ test('The answer to a comment appears after it, in the encoding of the client', 
   }
 })
 
-test('Answers to comments can be switched off', async () => {
+test('Answers to comments can be disabled', async () => {
   const client = await startClient({ configuration: () => ({ inlayHints: false }) })
   client.open(POLICY)
   const range = { start: { line: 0, character: 0 }, end: { line: 7, character: 0 } }

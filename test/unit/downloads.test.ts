@@ -280,7 +280,7 @@ test('a chart can tell a duration by adding it to the time', () => {
   assert.deepEqual(['5m', '0s', 'soon'].map(wordFor), ['Allowed', 'Denied', 'Denied'])
 })
 
-test('an Application that the root excludes is switched off, and needs no download', () => {
+test('an Application that the root excludes is disabled, and needs no download', () => {
   const root = application(
     'source: {repoURL: "https://example.com/cluster.git", path: apps, directory: {recurse: true, exclude: "retired/*"}}',
   ).replace('name: web', 'name: root')

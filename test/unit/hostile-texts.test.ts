@@ -50,7 +50,7 @@ const HOSTILE: Record<string, string> = {
   'rules for one resource by thousands of names': `${HEADER}rules:\n${manyOf(5_000, i => `- {level: None, verbs: [create], resources: [{resources: [pods], resourceNames: [a${i}]}]}\n`)}`,
   'a map of thousands of strings that mention the group': `apiVersion: v1\nkind: ConfigMap\ndata:\n${manyOf(10_000, i => `  a${i}: "see audit.k8s.io/v1"\n`)}`,
   'a map of a thousand policies': `apiVersion: v1\nkind: ConfigMap\ndata:\n${manyOf(1_000, i => `  p${i}: |\n    apiVersion: audit.k8s.io/v1\n    kind: Policy\n    rules: [{level: none}]\n`)}`,
-  'thousands of comments that switch off what is not there': `${HEADER}rules:\n${manyOf(5_000, i => `  # whichrule-disable-next-line audit/no-such-rule-${i}\n  - level: None\n`)}`,
+  'thousands of comments that disable what is not there': `${HEADER}rules:\n${manyOf(5_000, i => `  # whichrule-disable-next-line audit/no-such-rule-${i}\n  - level: None\n`)}`,
   'an anchor that holds itself': `${HEADER}rules: &a [*a]\n`,
   'a merge of itself': `${HEADER}rules:\n- &a\n  <<: *a\n  level: None\n`,
   'ten thousand documents': `${HEADER}rules: [{level: None}]\n---\n`.repeat(10_000),

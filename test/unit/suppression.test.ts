@@ -86,12 +86,12 @@ const table: { name: string; text: string; kept?: string[]; notes?: string[] }[]
     notes: ['unknown-rule: whichrule-disable-line'],
   },
   {
-    name: 'syntax errors cannot be switched off, and then nothing is said about unused comments',
+    name: 'syntax errors cannot be disabled, and then nothing is said about unused comments',
     text: '# whichrule-disable yaml/syntax\n# whichrule-disable-next-line audit/one\na: !yaml/syntax',
     kept: ['2 yaml/syntax'],
   },
   {
-    name: 'a comment for what cannot be switched off is said',
+    name: 'a comment for what cannot be disabled is said',
     text: '# whichrule-disable yaml/syntax, suppression/unused',
     notes: ['unused: yaml/syntax', 'unused: suppression/unused'],
   },

@@ -116,7 +116,7 @@ function toVerdict(explanation: Explanation, about: string, canDownload: boolean
   }
 }
 
-/** An open template is switched on. The verdict can then differ from that of the defaults, so this is not folded. */
+/** An open template is enabled. The verdict can then differ from that of the defaults, so this is not folded. */
 function describeSetValues(explanation: Explanation): string[] {
   const values = explanation.setValues ?? []
   return values.length > 0 ? [`This is with ${listAnd(values)}`] : []

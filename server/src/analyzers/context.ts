@@ -28,7 +28,7 @@ export interface CheckContext {
   /** Default: `areInOneFile`. */
   areTogether?: AreTogether | undefined
   /** The object's chart only prints it with values that the check has set. */
-  isSwitchedOnForCheck?: boolean | undefined
+  isEnabledForCheck?: boolean | undefined
   /** For the text of a chart's template: what its Chart.yaml says. */
   chart?: (() => Chart | undefined) | undefined
 }

@@ -14,7 +14,7 @@ export interface Obstacle {
   sides?: readonly ObstacleSide[]
   /** If there is no remedy, or none passes: why, as a sentence without its period. */
   reason?: string | undefined
-  /** Whether a part of a template that is switched off could remove it. Each such part is tried. Default: any part. */
+  /** Whether a part of a template that is disabled could remove it. Each such part is tried. Default: any part. */
   isPromising?(text: string): boolean
 }
 

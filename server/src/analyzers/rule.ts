@@ -84,7 +84,7 @@ export type Check<Model> = (
   memo: Memo<Model>,
 ) => Finding[]
 
-/** A rule is its own check, or a list of checks that a user would switch off together. */
+/** A rule is its own check, or a list of checks that a user would disable together. */
 export type RuleDefinition<Model, MessageId extends string> = RuleInfo &
   (CheckDefinition<Model, MessageId> | { checks: readonly Check<Model>[] })
 

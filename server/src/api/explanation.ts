@@ -12,7 +12,7 @@ export interface ExplainOptions {
   namespace?: string
   /** The target to ask: its name, or a definition that replaces the search. Default: those that contain what is asked about. */
   target?: string | TargetDefinition | undefined
-  /** Without `target`, the ones that contain this file are asked. If it is switched off, it is switched on. */
+  /** Without `target`, the ones that contain this file are asked. If it is disabled, it is enabled. */
   openFile?: string | undefined
 }
 

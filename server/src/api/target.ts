@@ -35,7 +35,7 @@ export interface TargetSummary {
 }
 
 /** Values that switch a policy, role or binding on, and so change an answer. */
-export interface ValuesSwitch {
+export interface ValuesToggle {
   /** The chart's folder, or its name in .whichrule.yaml. */
   target: string
   /** Arguments of Helm's --set: "networkPolicy.enabled=true". */
@@ -50,14 +50,14 @@ export interface AnswerProvenance {
   context?: string
   /** What the answer takes for granted: "chart shop with values.yaml, release blog, namespace blog". */
   assumptions: string[]
-  /** What is switched off, and would change the answer: "With networkPolicy.enabled=true: denied". */
+  /** What is disabled, and would change the answer: "With networkPolicy.enabled=true: denied". */
   notes: string[]
   /** For a list: the names of the targets that it leaves out. A note then names both these and the listed ones. */
   notShown?: string[]
   /** The arguments of --set in `assumptions`: "rbac.create=true". */
   setValues?: string[]
   /** The values of a chart that `notes` names. */
-  switches?: ValuesSwitch[]
+  toggles?: ValuesToggle[]
   /** It has a gap that can matter, and that `whichrule download` can close. */
   needsDownload?: true
 }

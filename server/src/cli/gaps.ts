@@ -12,7 +12,7 @@ import { listAllGaps, loadAllTargets } from '../features/query/targets.ts'
 import { isInsideFolder } from '../workspace/gitops/repository.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import type { Target } from '../workspace/target.ts'
-import { isSwitchedOn } from '../workspace/target.ts'
+import { isEnabled } from '../workspace/target.ts'
 import { describeUnlisted, listUnlistedKinds } from '../workspace/unlisted.ts'
 import type { OpenGroup } from './group.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
@@ -72,7 +72,7 @@ export function reportMissingBases(groups: readonly OpenGroup[], terminal: Termi
     .filter(({ snapshot }) => snapshot.project().overlays.length > 0)
     .flatMap(opened =>
       runWithProgress(opened.snapshot.targets(), BUILDING, terminal)
-        .built.filter(isSwitchedOn)
+        .built.filter(isEnabled)
         .flatMap(target =>
           target.gaps.some(gap => isOnDisk(gap, cwd)) && isAbout(opened, target)
             ? gapsToReport(target, opened).flatMap(gap =>

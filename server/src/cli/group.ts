@@ -9,7 +9,7 @@ import type { ConfigFile } from '../node/files/configuration.ts'
 import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../workspace/snapshot.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
-import { isSwitchedOn } from '../workspace/target.ts'
+import { isEnabled } from '../workspace/target.ts'
 import { describeSearchedPlace } from '../workspace/unlisted.ts'
 import { openUserCache } from './cache.ts'
 import type { NameObject } from './report.ts'
@@ -71,7 +71,7 @@ function foundIn(group: FileGroup, given: CheckOptions): TargetDefinition[] {
   const { built, charts } = runSync(openFileGroup(group, given).snapshot.targets())
   return [
     ...built
-      .filter(isSwitchedOn)
+      .filter(isEnabled)
       .flatMap(({ source, path }) => (source === 'files' || source === 'output' ? [] : { kustomize: path })),
     ...charts.map(({ definition }) => definition),
   ]

@@ -17,7 +17,7 @@ export interface Chart {
   vendoredFolders: readonly string[]
   /** The names and aliases of its dependencies, at any depth. */
   dependencies: readonly string[]
-  /** The dependencies that it lacks and that can be downloaded, also those that its values switch off. */
+  /** The dependencies that it lacks and that can be downloaded, also those that its values disable. */
   missingSources: readonly RemoteChart[]
   /** Every file that a rendering can read. As long as these are the same, so is the chart. */
   files: readonly ChartFile[]

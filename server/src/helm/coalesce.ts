@@ -15,7 +15,7 @@ export interface Instance {
   chart: LoadedChart
   name: string
   defaults: Dict
-  /** Those that are switched on. */
+  /** Those that are enabled. */
   dependencies: readonly Dependency[]
   children: Instance[]
 }
@@ -127,14 +127,14 @@ function isEnabled({ fields }: Dependency, values: Dict, path: readonly string[]
 }
 
 /** The keys that can be on the way to a condition or a tag of a chart or its subcharts. */
-const listSwitchKeys = ({ name, dependencies, subcharts }: LoadedChart): string[] => [
+const listToggleKeys = ({ name, dependencies, subcharts }: LoadedChart): string[] => [
   name,
   ...dependencies.flatMap(({ key, fields }) => [
     key,
     ...readTextValue(fields, 'condition').trim().split(/[.,]/),
     ...readListValue(fields, 'tags').map(tag => formatGoValue(tag)),
   ]),
-  ...subcharts.flatMap(listSwitchKeys),
+  ...subcharts.flatMap(listToggleKeys),
 ]
 
 /** A copy with only these keys, at any depth. */
@@ -148,20 +148,20 @@ function pickKeys(dict: Dict, keys: ReadonlySet<string>): Dict {
  * Returns `coalesce` for only those values that conditions and tags can read. Helm copies all, but the subcharts that are
  * off can have most of them, and a search for values does this hundreds of times.
  */
-const createSwitchCoalescer = memoizeByObject((root: LoadedChart) => {
-  const keys = new Set(['global', 'tags', ...listSwitchKeys(root)])
+const createToggleCoalescer = memoizeByObject((root: LoadedChart) => {
+  const keys = new Set(['global', 'tags', ...listToggleKeys(root)])
   const pickDefaults = memoizeByObject((defaults: Dict) => pickKeys(defaults, keys))
-  const withOnlySwitches = (instance: Instance): Instance => ({
+  const withOnlyToggles = (instance: Instance): Instance => ({
     ...instance,
     defaults: pickDefaults(instance.defaults),
-    children: instance.children.map(withOnlySwitches),
+    children: instance.children.map(withOnlyToggles),
   })
-  return (instance: Instance, given: Dict) => coalesce(withOnlySwitches(instance), pickKeys(given, keys), false)
+  return (instance: Instance, given: Dict) => coalesce(withOnlyToggles(instance), pickKeys(given, keys), false)
 })
 
 function removeDisabled(instance: Instance, given: Dict, path: readonly string[], root: LoadedChart): void {
   if (instance.dependencies.length === 0) return
-  const values = createSwitchCoalescer(root)(instance, given)
+  const values = createToggleCoalescer(root)(instance, given)
   const disabled = new Set(
     instance.dependencies.filter(dependency => !isEnabled(dependency, values, path)).map(({ key }) => key),
   )

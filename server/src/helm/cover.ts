@@ -174,7 +174,7 @@ const markMadeUp = (assignments: readonly Assignment[], { usedAsValues }: Branch
 /** undefined if there are too many values to try. */
 function* flipsOf(statement: Statement, start: Attempt, path: PathToStatement, trace: Trace): Task<Flip[] | undefined> {
   if (isControlStatement(statement)) return yield* flip(statement, start, path, trace)
-  return extensionsOf(start.assignments, start.trace.switchesOf(statement)).map(assignments => ({
+  return extensionsOf(start.assignments, start.trace.togglesOf(statement)).map(assignments => ({
     assignments,
     disablesBlock: false,
   }))

@@ -52,25 +52,25 @@ export function coverTemplates(
 }
 
 /** The ways to switch something on that a search has found. */
-export interface Switches<Setting> {
-  switches: Setting[][]
+export interface Toggles<Setting> {
+  toggles: Setting[][]
   /** The search has used up its budget, so there can be more. */
   isCut: boolean
 }
 
-/** For each text of the templates that is promising and switched off, the arguments of --set that switch it on. */
-export function* findSwitchArguments(
+/** For each text of the templates that is promising and disabled, the arguments of --set that switch it on. */
+export function* findToggleArguments(
   search: ValueSearch,
   isPromising: (text: string) => boolean,
-): Task<Switches<string>> {
+): Task<Toggles<string>> {
   const budget = { steps: INPUT_LIMITS.valueSearchSteps }
   const { renderings } = yield* coverTemplates(search, statement => hasText(statement, isPromising), budget)
   const sets = renderings.filter(({ isMadeUp }) => !isMadeUp).map(({ set }) => set)
-  return { switches: distinctBy(sets, set => set.toSorted().join()), isCut: budget.steps < 0 }
+  return { toggles: distinctBy(sets, set => set.toSorted().join()), isCut: budget.steps < 0 }
 }
 
 /** The arguments of --set ("networkPolicy.enabled=true") with which a silent template prints its first object. */
-export function* findArgumentsToSwitchOn(
+export function* findArgumentsToEnable(
   chart: Chart,
   release: Release,
   template: ChartFile,
@@ -95,13 +95,13 @@ const hasText = (statement: Statement, test: (text: string) => boolean): boolean
   statement.type === 'text' && test(statement.text)
 
 /** The same as values to write. */
-export function* findSwitchValues(
+export function* findToggleValues(
   search: ValueSearch,
   isPromising: (text: string) => boolean,
-): Task<Switches<ValueChange>> {
-  const { switches, isCut } = yield* findSwitchArguments(search, isPromising)
+): Task<Toggles<ValueChange>> {
+  const { toggles, isCut } = yield* findToggleArguments(search, isPromising)
   const current = readTemplates({ ...search, templates: new Set() }, [])?.values
-  return { switches: switches.map(set => set.map(text => changeOf(text, current))), isCut }
+  return { toggles: toggles.map(set => set.map(text => changeOf(text, current))), isCut }
 }
 
 /** A condition asks whether a list has a word, so the list keeps its other items. */
@@ -131,19 +131,19 @@ function appendTo(keys: readonly string[], addedItems: readonly Json[], current:
 }
 
 /**
- * Each list from which the templates print these items, with them added. `switches` are set before. A template can read an
+ * Each list from which the templates print these items, with them added. `toggles` are set before. A template can read an
  * item by keys of its own, such as "peers" for "from", so the added items have the keys that it reads.
  */
 export function* findListValues(
   search: ValueSearch,
   items: readonly Json[],
-  switches: readonly ValueChange[] = [],
+  toggles: readonly ValueChange[] = [],
 ): Task<ValueChange[]> {
-  const start = readTemplates(search, switches)
+  const start = readTemplates(search, toggles)
   if (!start) return []
   const countsBefore = countInOutput(start.output, items)
   const printsItems = (change: ValueChange, onRead?: OnRead) => {
-    const output = readTemplates(search, [...switches, change], onRead)?.output ?? start.output
+    const output = readTemplates(search, [...toggles, change], onRead)?.output ?? start.output
     return output !== start.output && countInOutput(output, items).every((count, i) => count > (countsBefore[i] ?? 0))
   }
   return yield* flatMapTask(start.possibleLists, path => {

@@ -35,7 +35,7 @@ export interface BranchTrace {
   /** The paths that were read for more than their truth. */
   usedAsValues: ReadonlySet<string>
   /** The opposite of each boolean that an action has read, as for "ternary". */
-  switchesOf(action: Statement): Assignment[]
+  togglesOf(action: Statement): Assignment[]
   /** The conditions of the dependencies, which switch whole subcharts on. */
   ofDependencies: readonly Assignment[]
 }
@@ -88,12 +88,12 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
   }
   for (const template of plan.templates)
     if (templates.has(template.file)) runTemplate(template, definitions, onRead, tracer)
-  const switchesOf = (action: Statement) =>
+  const togglesOf = (action: Statement) =>
     alternativesTo(
       reads.slice(starts.get(action)?.read, ends.get(action)).filter(({ value }) => typeof value === 'boolean'),
       [],
     )
-  return { reached, decisions, usedAsValues, switchesOf, ofDependencies: conditionsOf(chart, '') }
+  return { reached, decisions, usedAsValues, togglesOf, ofDependencies: conditionsOf(chart, '') }
 }
 
 /** `$` and `.` with fields read the values themselves. */

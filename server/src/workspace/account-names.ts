@@ -12,7 +12,7 @@ import { type InstallableChart, toReleaseOptions } from './charts/chart-target.t
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 import type { Target } from './target.ts'
-import { isEntryPoint, isSwitchedOn } from './target.ts'
+import { isEnabled, isEntryPoint } from './target.ts'
 import { type DeclaredParticipant, findMatches } from './target-selection/participants.ts'
 import { chooseRelease } from './target-selection/releases.ts'
 
@@ -59,8 +59,8 @@ function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredPart
   const { built: targets, charts } = yield* snapshot.targets()
   const participant = { type: 'account', name } as const
   const accountsIn = (targets: readonly Target[]) => targets.flatMap(target => findMatches(participant, target))
-  const ofEntryPoints = accountsIn(targets.filter(isEntryPoint).filter(isSwitchedOn))
-  const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(targets.filter(isSwitchedOn))
+  const ofEntryPoints = accountsIn(targets.filter(isEntryPoint).filter(isEnabled))
+  const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(targets.filter(isEnabled))
   if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
   const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
   const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isSpelled(chart))

@@ -19,7 +19,7 @@ import { type Resource, readObjectName } from './kustomize/resource.ts'
 import type { Snapshot } from './snapshot.ts'
 import { listDocumentObjects } from './source-file.ts'
 import type { Target } from './target.ts'
-import { isEntryPoint, isSwitchedOn } from './target.ts'
+import { isEnabled, isEntryPoint } from './target.ts'
 import { isAsWritten } from './target-selection/chosen-cluster.ts'
 
 export interface BuiltObject {
@@ -46,7 +46,7 @@ export function* findBuiltObjects(
   const { charts, includedCharts, grouped } = yield* snapshot.targets()
   yield* grouped()
   const releaseOptions = toReleaseOptions(options)
-  // What includes a chart can switch off a policy that its other users get.
+  // What includes a chart can disable a policy that its other users get.
   const releases = yield* mapTask(
     [...charts, ...includedCharts].filter(chart => isFileOfChart(chart, path)),
     chart => listCheckedReleases(chart, releaseOptions, path),
@@ -80,14 +80,14 @@ const resourcesByDocument = memoizeByObject(({ resources }: Target) =>
 const listSelectorChanges = (object: KubernetesObject): KubernetesObject[] =>
   object.kind === 'NetworkPolicy' ? listSelectorAdditions(object).flatMap(({ source }) => source?.object ?? []) : []
 
-/** Whether a cluster has the objects that are switched off: all, none, or those with this `optional`. */
-type SwitchedOn = boolean | string
+/** Whether a cluster has the objects that are disabled: all, none, or those with this `optional`. */
+type Enabled = boolean | string
 
 /** Whether a gap says which namespaces it concerns. */
 const hasPlace = ({ scope }: Gap): boolean => scope.namespaces.type !== 'target'
 
 /** `isWide` leaves out the gaps without a place. One remote resource anywhere would otherwise hide everything that is missing. */
-type ReadCluster = (targets: readonly Target[], switchedOn?: SwitchedOn, isWide?: boolean) => Cluster
+type ReadCluster = (targets: readonly Target[], enabled?: Enabled, isWide?: boolean) => Cluster
 
 /**
  * Reads the cluster of some targets. Equal requests get the same cluster, so that rules share what they have
@@ -97,12 +97,12 @@ function createClusterCache(snapshot: Snapshot, built: readonly Target[], layout
   const numbers = new Map(built.map((target, i) => [target, i]))
   const numberOf = (target: Target) => numbers.get(target) ?? numbers.set(target, numbers.size).size - 1
   const clusters = new Map<string, Cluster>()
-  return (targets, switchedOn = true, isWide = false) => {
+  return (targets, enabled = true, isWide = false) => {
     const allGaps = targets.flatMap(target => target.gaps)
     const gaps = isWide ? allGaps.filter(hasPlace) : allGaps
-    const key = JSON.stringify([targets.map(numberOf), switchedOn, gaps.length])
+    const key = JSON.stringify([targets.map(numberOf), enabled, gaps.length])
     const read = () => {
-      const objects = listObjects(targets, switchedOn)
+      const objects = listObjects(targets, enabled)
       return isAsWritten(snapshot, objects, gaps)
         ? snapshot.written()
         : snapshot.reader.read(objects, key, layout, gaps)
@@ -113,16 +113,16 @@ function createClusterCache(snapshot: Snapshot, built: readonly Target[], layout
   }
 }
 
-function listObjects(targets: readonly Target[], switchedOn: SwitchedOn): KubernetesObject[] {
+function listObjects(targets: readonly Target[], enabled: Enabled): KubernetesObject[] {
   const resources = targets
     .flatMap(({ resources, generated = [] }) => [...resources, ...generated])
-    .filter(({ optional }) => switchedOn === true || optional === undefined || optional === switchedOn)
+    .filter(({ optional }) => enabled === true || optional === undefined || optional === enabled)
   return [...resources.map(({ object }) => object), ...targets.flatMap(({ embedded = [] }) => embedded)]
 }
 
 /** The three clusters of a `BuiltObject`, for all objects of one target. */
 interface TargetClusters {
-  targetCluster(switchedOn: SwitchedOn): Cluster
+  targetCluster(enabled: Enabled): Cluster
   shared(): Cluster
   withCharts(releaseOptions: ReleaseOptions): Task<Cluster>
 }
@@ -136,7 +136,7 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
   const { built, charts, grouped } = runSync(snapshot.targets())
   const { groups, layout } = runSync(grouped())
   const readCluster = createClusterCache(snapshot, built, layout)
-  const entryPoints = built.filter(isEntryPoint).filter(isSwitchedOn)
+  const entryPoints = built.filter(isEntryPoint).filter(isEnabled)
   const groupSets = groups.map(group => new Set(group))
   // Thousands of folders can be in the same groups, so their companions are only collected once.
   const findCompanions = memoize((groupIndexes: string) => {
@@ -161,7 +161,7 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
         ? findCompanions(JSON.stringify(indexes))
         : { companions: [target], shared: alone, plain: alone }
     return {
-      targetCluster: memoize(switchedOn => (target.source === 'files' ? plain() : readCluster([target], switchedOn))),
+      targetCluster: memoize(enabled => (target.source === 'files' ? plain() : readCluster([target], enabled))),
       shared,
       *withCharts(releaseOptions) {
         return readCluster(yield* listWidest(target, companions, releaseOptions), true, true)
@@ -227,11 +227,11 @@ function toBuiltObject(
   releaseOptions: ReleaseOptions,
 ): BuiltObject {
   // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
-  const switchedOn = optional !== undefined && (source !== 'entry point' || optional)
+  const enabled = optional !== undefined && (source !== 'entry point' || optional)
   return {
     object,
     overlay: source === 'files' ? undefined : path,
-    targetCluster: () => clusters.targetCluster(switchedOn),
+    targetCluster: () => clusters.targetCluster(enabled),
     shared: clusters.shared,
     withCharts: () => clusters.withCharts(releaseOptions),
   }

@@ -163,7 +163,7 @@ function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
 
 /**
  * Decides for each file whether it is applied alone. A file that nothing includes is a plain file. But next to a
- * kustomization, or in one of its comments, it is switched off.
+ * kustomization, or in one of its comments, it is disabled.
  */
 function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex, charts: Charts) {
   const { byFolder, included, patches, commented } = index

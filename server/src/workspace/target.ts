@@ -18,7 +18,7 @@ export interface Target extends Build {
   /** The objects in the strings of its objects, such as a policy in a ConfigMap. */
   embedded?: readonly KubernetesObject[]
   /** It is a component that nothing uses, or an application that the cluster next to it does not reach. */
-  isSwitchedOff?: boolean
+  isDisabled?: boolean
   /** It is an entry point that applies itself, and so has all applications of its cluster. */
   isCluster?: boolean
   /** For an entry point, the tools that apply it: "Flux", "Argo CD". */
@@ -29,7 +29,7 @@ export interface Target extends Build {
 
 export const isEntryPoint = ({ source }: Target): boolean => source === 'entry point'
 
-export const isSwitchedOn = ({ isSwitchedOff }: Target): boolean => !isSwitchedOff
+export const isEnabled = ({ isDisabled }: Target): boolean => !isDisabled
 
 /**
  * The objects that are embedded in others. Charts are left out, because their values are not objects, and templates have

@@ -208,14 +208,14 @@ function createOverlayBuilder(
         files,
         resources: built.resources.map(resource => placeResource(resource, overlay, definition?.namespace)),
         embedded: embeddedInFiles(files, project),
-        isSwitchedOff: overlay.isComponent,
+        isDisabled: overlay.isComponent,
       }
     }
     return reuse(`overlay ${path}`, inputs, () => onceTask(deploy))()
   }
 }
 
-/** The objects of a component that nothing uses are switched off. */
+/** The objects of a component that nothing uses are disabled. */
 function placeResource(
   resource: Resource,
   { folder, isComponent }: Kustomization,

@@ -196,7 +196,7 @@ describe('the values of a chart', () => {
     assert.deepEqual(Object.keys(written), ['chart/templates/role.yaml'])
   })
 
-  it('switch on the account that is asked for, instead of taking its name for that of a release', () => {
+  it('enable the account that is asked for, instead of taking its name for that of a release', () => {
     const rbac = (suffix: string) => {
       const name = `"{{ .Release.Name }}${suffix}"`
       const subject = `{ kind: ServiceAccount, name: ${name}, namespace: shop }`

@@ -7,14 +7,14 @@ import { editorFiles } from './editor-files.ts'
 
 const MODE = 'volumeLifecycleModes ✓ allows inline volumes'
 const VOLUME = 'name ✓ mounted'
-const SWITCH = 'serviceAccountTokenInSecrets'
+const TOGGLE = 'serviceAccountTokenInSecrets'
 
 /** `without` is a key that the CSIDriver does not have. `crossed` has the labels of the steps that do not match. */
 const CASES = [
-  { notes: [MODE, `${SWITCH} ✓ tokens in secrets`, VOLUME], crossed: [] },
-  { without: SWITCH, notes: [MODE, 'tokenRequests ✓ tokens in volume_context', VOLUME], crossed: ['warning'] },
+  { notes: [MODE, `${TOGGLE} ✓ tokens in secrets`, VOLUME], crossed: [] },
+  { without: TOGGLE, notes: [MODE, 'tokenRequests ✓ tokens in volume_context', VOLUME], crossed: ['warning'] },
   { without: 'volumeLifecycleModes', notes: ['spec ✗ does not allow inline volumes'], crossed: ['Ephemeral'] },
-  { asked: 'kubelet 1.34', notes: [`${SWITCH} ✗ ignored by kubelet 1.34`, MODE, VOLUME], crossed: ['tokens'] },
+  { asked: 'kubelet 1.34', notes: [`${TOGGLE} ✗ ignored by kubelet 1.34`, MODE, VOLUME], crossed: ['tokens'] },
 ]
 
 const flatten = (steps: readonly TraceStep[] = []): TraceStep[] => steps.flatMap(one => [one, ...flatten(one.steps)])

@@ -96,7 +96,7 @@ describe('a change behind a value is shown with its value', () => {
     ])
   })
 
-  test('a subchart that is switched off', () => {
+  test('a subchart that is disabled', () => {
     const before = {
       ...Object.fromEntries(Object.entries(CHART).map(([path, text]) => [path.replace('chart/', 'charts/web/'), text])),
       'Chart.yaml':
@@ -120,7 +120,7 @@ describe('a change behind a value is shown with its value', () => {
   })
 })
 
-describe('what cannot be switched on is not compared', () => {
+describe('what cannot be enabled is not compared', () => {
   test('a condition that no value decides', () => {
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when('gt .Release.Revision 1', SECRETS)) })), [
       `? ${ROLE}:6, which depends on the cluster, the release or a random value`,
@@ -204,9 +204,9 @@ test('a label in a helper is not compared if no value switches it on', () => {
 })
 
 test('a changed condition with more values than are tried is not compared', () => {
-  const switches = Array.from({ length: 70 }, (_, i) => `(not .Values.off${i})`).join(' ')
+  const toggles = Array.from({ length: 70 }, (_, i) => `(not .Values.off${i})`).join(' ')
   const before = { ...CHART, [ROLE]: role(SECRETS) }
-  assert.deepEqual(summaryOf(compare(before, { [ROLE]: role(when(`and ${switches}`, SECRETS)) })), [
+  assert.deepEqual(summaryOf(compare(before, { [ROLE]: role(when(`and ${toggles}`, SECRETS)) })), [
     `? ${ROLE}:6, for which no values were found that switch it on`,
   ])
 })

@@ -223,7 +223,7 @@ const CHART = {
 }
 const guarded = (text: string) => `{{- if .Values.rbac }}\n${text}{{- end }}\n`
 
-it('compares a template that is switched off with the value that switches it on', () => {
+it('compares a template that is disabled with the value that switches it on', () => {
   const access = (verbs: string) => ({ 'chart/templates/access.yaml': guarded(`${role(verbs)}---\n${binding()}`) })
   const { permissions } = diffAfter({ ...CHART, ...access('get') }, access('get, list'))
   expect(permissions).toMatchObject([{ rule: { verbs: ['list'] }, dependsOn: ['whether rbac=true is set'] }])

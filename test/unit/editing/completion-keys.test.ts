@@ -134,13 +134,13 @@ const comments: Choice[] = [
     after: `# expect: get pods => Metadata\n${policy('- level: None')}`,
   },
   {
-    it: 'a rule to switch off',
+    it: 'a rule to disable',
     text: rule('# whichrule-disable-next-line audit/un|x\nusers: [a]'),
     choose: 'audit/unreachable-rule',
     after: rule('# whichrule-disable-next-line audit/unreachable-rule\nusers: [a]'),
   },
   {
-    it: 'a second rule to switch off',
+    it: 'a second rule to disable',
     text: rule('# whichrule-disable audit/x, |\nusers: [a]'),
     choose: 'audit/url-prefix',
     after: rule('# whichrule-disable audit/x, audit/url-prefix\nusers: [a]'),

@@ -14,7 +14,7 @@ describe('completion: what is not offered', () => {
   const nothing: { it: string; text: string }[] = [
     { it: 'anything in an ordinary comment', text: rule('users: [a] # get|') },
     {
-      it: 'anything behind the reason of a switched-off rule',
+      it: 'anything behind the reason of a disabled rule',
       text: rule('# whichrule-disable audit/x -- as |\nusers: [a]'),
     },
     { it: 'anything in a template part', text: policy('- level: {{ .Val| }}') },

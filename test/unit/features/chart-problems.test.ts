@@ -94,7 +94,7 @@ it('The objects that one template prints in a loop are compared with each other'
   assert.ok(listed(files, { presets: ['security'] }).includes('information netpol/deny-expected'))
 })
 
-describe('A template that the values switch off', () => {
+describe('A template that the values disable', () => {
   const role = (rules: string, head = RBAC) => `${head}\nkind: Role\nmetadata: { name: a }\nrules:\n${rules}\n`
   const behind = (condition: string, text: string) => `{{- if ${condition} }}\n${text}{{- end }}\n`
   const RULE = '- { apiGroups: [""], resources: [configmap], verbs: [get] }'

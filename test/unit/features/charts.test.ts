@@ -105,13 +105,13 @@ describe('A question tells the release and the namespace', () => {
   })
 })
 
-describe('A policy that the values switch off', () => {
+describe('A policy that the values disable', () => {
   it('gets a note if it would change the answer', () => {
     const { allowed, notes } = ask('shop-jobs -> shop-db 5432')
     assert.deepEqual([allowed, notes], [true, ['With isolate=true: denied']])
     assert.deepEqual(ask('shop-web -> shop-db 5432').notes, [])
   })
-  it('is switched on while its template is open', () => {
+  it('is enabled while its template is open', () => {
     const { allowed, assumptions } = ask('shop-jobs -> shop-db 5432', {}, { openFile: 'shop/templates/policy.yaml' })
     assert.deepEqual(
       [allowed, assumptions[0]],
@@ -195,7 +195,7 @@ describe('The problems of a chart', () => {
   it('are in the values file if it has the mistake', () => {
     assert.deepEqual(problemsOf(valuesWith('[pods]', '[pod]')), ['shop/values.yaml:5 rbac/unknown-resource'])
   })
-  it('are at the action that prints the value, also if the template is switched off', () => {
+  it('are at the action that prints the value, also if the template is disabled', () => {
     assert.deepEqual(problemsOf(valuesWith('5432', '99999')), ['shop/templates/policy.yaml:10 apiserver/invalid'])
   })
   it('are reported once if the text has them too', () => {

@@ -11,7 +11,7 @@ test.each<[string, CheckOptions, string, boolean]>([
   ['without its preset', {}, '', false],
   ['with its preset', { presets: ['security'] }, '', true],
   ['with a severity', { rules: { [id]: 'warning' } }, '', true],
-  ['when it is switched off', { presets: ['security'], rules: { [id]: 'off' } }, '', false],
+  ['when it is disabled', { presets: ['security'], rules: { [id]: 'off' } }, '', false],
   ['for a disable comment, which is then not unused', {}, `# whichrule-disable ${id}\n`, true],
 ])('whether a rule runs %s', (_, options, comment, runs) => {
   const run = vi.spyOn(rule as { run(): unknown }, 'run')

@@ -86,7 +86,7 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
     'Too many optional files are not all tried',
     { 'kustomization.yaml': 'resources: [db.yaml]', 'db.yaml': POD, ...allowing(70, text => text), 'deny.yaml': DENY },
     'Allowed',
-    ['Not tried: 7 more of the files that are switched off'],
+    ['Not tried: 7 more of the files that are disabled'],
   ],
   [
     'The last of too many conditions can deny',
@@ -193,7 +193,7 @@ it('Lists say which alternative has a row', () => {
   )
 })
 
-it('A role and its binding can both be switched off', () => {
+it('A role and its binding can both be disabled', () => {
   const header = 'apiVersion: rbac.authorization.k8s.io/v1\nmetadata: { name: a }\n'
   const texts = textsOf({
     'kustomization.yaml': 'resources: [account.yaml]',

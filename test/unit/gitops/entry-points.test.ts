@@ -9,7 +9,7 @@ import { createReader } from '../../../server/src/objects/struct-reader.ts'
 import { readObjectName } from '../../../server/src/workspace/kustomize/resource.ts'
 import { createSnapshot, type SnapshotSettings } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
-import { isEntryPoint, isSwitchedOn, type Target } from '../../../server/src/workspace/target.ts'
+import { isEnabled, isEntryPoint, type Target } from '../../../server/src/workspace/target.ts'
 import { displayText } from '../../../server/src/yaml/placeholder.ts'
 import { isThorough } from '../../amount.ts'
 import {
@@ -30,9 +30,9 @@ import {
   URL,
 } from './files.ts'
 
-/** The entry points that are switched on, or all targets if there are none. */
+/** The entry points that are enabled, or all targets if there are none. */
 function deployedIn(built: readonly Target[]): readonly Target[] {
-  const entryPoints = built.filter(isEntryPoint).filter(isSwitchedOn)
+  const entryPoints = built.filter(isEntryPoint).filter(isEnabled)
   return entryPoints.length > 0 ? entryPoints : built
 }
 

@@ -40,7 +40,7 @@ test('A file with a variable of Flux is compared with the others', () => {
   assert.ok(!rulesIn(files).includes('netpol/dns-blocked'))
 })
 
-test('An application that is switched off does not have what its kustomization leaves out', () => {
+test('An application that is disabled does not have what its kustomization leaves out', () => {
   const spec = 'spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 80}]}'
   const isReported = (more: string) =>
     rulesIn({

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
 import { loadHelmChart } from '../../../server/src/helm/chart.ts'
-import { findArgumentsToSwitchOn } from '../../../server/src/helm/offered-values.ts'
+import { findArgumentsToEnable } from '../../../server/src/helm/offered-values.ts'
 import type { Rendering } from '../../../server/src/helm/types.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import {
@@ -138,7 +138,7 @@ describe('dependencies outside of charts/', () => {
     )
   })
 
-  it('a missing one is a gap, unless it is switched off', () => {
+  it('a missing one is a gap, unless it is disabled', () => {
     const texts = {
       ...chart('shop', 'shop', '1.0.0', needs('condition: db.enabled')),
       'shop/templates/b.yaml': '{{ include "db.name" . }}',
@@ -206,7 +206,7 @@ describe('gaps', () => {
 describe('switchOn', () => {
   const values = 'a: {enabled: false}\nb: {enabled: false}\nskip: true\nready: true\nextra: {}\nname: ""\nlist: []'
   const helper = '{{ define "wanted" }}{{ if and .Values.ready .Values.b.enabled }}true{{ end }}{{ end }}'
-  const cases: [template: string, switches: string[] | undefined][] = [
+  const cases: [template: string, toggles: string[] | undefined][] = [
     ['# Comment\n---\n{{ if .Values.a.enabled }}a: 1{{ end }}', ['a.enabled=true']],
     [
       '{{ if and .Values.a.enabled (not .Values.skip) }}{{ if .Values.b.enabled }}a: 1{{ end }}{{ end }}',
@@ -220,21 +220,21 @@ describe('switchOn', () => {
     ['{{ if .Values.name }}a: 1{{ end }}{{ range .Values.list }}a: 1{{ end }}', undefined],
     ['{{ if .Values.a.enabled }}a: {{ required "x" .Values.name }}{{ end }}', undefined],
   ]
-  const switchesOf = (texts: Texts) => {
+  const togglesOf = (texts: Texts) => {
     const { chart, release, render } = open(shop(texts))
-    return render().silent.map(file => runSync(findArgumentsToSwitchOn(chart, release, file)))
+    return render().silent.map(file => runSync(findArgumentsToEnable(chart, release, file)))
   }
-  for (const [template, switches] of cases)
+  for (const [template, toggles] of cases)
     it(template, () =>
       assert.deepEqual(
-        switchesOf({ 'values.yaml': values, 'templates/a.yaml': template, 'templates/helper.tpl': helper }),
-        [switches],
+        togglesOf({ 'values.yaml': values, 'templates/a.yaml': template, 'templates/helper.tpl': helper }),
+        [toggles],
       ),
     )
 
   it('in a subchart', () => {
     const template = '{{ if and .Values.use .Values.global.use }}a: 1{{ end }}'
     const texts = inFolder('charts/db', { 'Chart.yaml': chartYaml('db'), 'templates/a.yaml': template })
-    assert.deepEqual(switchesOf(texts), [['db.use=true', 'global.use=true']])
+    assert.deepEqual(togglesOf(texts), [['db.use=true', 'global.use=true']])
   })
 })

@@ -20,7 +20,7 @@ roleRef: {kind: Role, name: ${name}}
 subjects: [{kind: ServiceAccount, name: blog-${name}}]
 `
 
-/** A chart whose components are switched off. Each of them takes many steps to render. */
+/** A chart whose components are disabled. Each of them takes many steps to render. */
 function openChart(count: number) {
   const names = Array.from({ length: count }, (_, i) => `part${i}`)
   const templates = names.map(name => [

@@ -67,7 +67,7 @@ const REPORTED: Record<string, [documents: string[], message: RegExp]> = {
 
 const SILENT: Record<string, string[]> = {
   'no flag': withOldLock('args: [--leader-elect-lease-duration=5s]'),
-  'switched off': withOldLock('args: [--leader-elect, --leader-elect=false]'),
+  disabled: withOldLock('args: [--leader-elect, --leader-elect=false]'),
   'a kubeconfig flag': withOldLock('args: [--leader-elect, --kubeconfig, /config]'),
   KUBECONFIG: withOldLock('args: [--leader-elect], env: [{name: KUBECONFIG, value: /config}]'),
   'an unknown namespace': withOldLock('args: [--leader-elect, "--leader-election-namespace=$(NS)"]'),

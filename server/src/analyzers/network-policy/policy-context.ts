@@ -28,7 +28,7 @@ export interface PolicyContext extends ClusterContext {
   hasDeployed: boolean
   areTogether: AreTogether
   /** Its chart only prints it with values that the check has set. */
-  isSwitchedOnForCheck: boolean
+  isEnabledForCheck: boolean
 }
 
 export interface ClusterContext extends PodContext {
@@ -40,11 +40,11 @@ export interface ClusterContext extends PodContext {
 export function createPolicyContext(
   object: KubernetesObject,
   policy: NetworkPolicy,
-  { deployed, areTogether = areInOneFile, isSwitchedOnForCheck = false }: CheckContext,
+  { deployed, areTogether = areInOneFile, isEnabledForCheck = false }: CheckContext,
 ): PolicyContext {
   const index = () => indexPolicies(policiesByNamespace([object]), () => policy)
   const clusterContext = deployed ? deployed().memo(createClusterContext) : clusterContextFrom(EMPTY_CLUSTER, index())
-  return { policy, object, hasDeployed: deployed !== undefined, areTogether, isSwitchedOnForCheck, ...clusterContext }
+  return { policy, object, hasDeployed: deployed !== undefined, areTogether, isEnabledForCheck, ...clusterContext }
 }
 
 /** All policies whose namespace a template fills in are neighbors, so that PLACEHOLDER finds them. */

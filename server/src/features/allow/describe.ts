@@ -10,7 +10,7 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { isSwitchedOn } from '../../workspace/target.ts'
+import { isEnabled } from '../../workspace/target.ts'
 import { findOtherDenyingTargets } from './question.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 import { findUnstatedEffects } from './verified-edit.ts'
@@ -25,10 +25,10 @@ export function* describeEdit(verified: VerifiedEdit, { start, questions, option
     findOtherDenyingTargets(edit.snapshot, question, options),
   )
   const otherCopies = [...new Set(copies.flat())]
-  const switches = new Set(denied.flatMap(({ copy }) => copy?.switchTitle ?? []))
+  const toggles = new Set(denied.flatMap(({ copy }) => copy?.toggleTitle ?? []))
   const sentences = [
     ...remediesInWords(remedies),
-    ...Array.from(switches, title => `This applies with ${title}`),
+    ...Array.from(toggles, title => `This applies with ${title}`),
     ...sentenceAbout('It changes', yield* changedTargets(edit), 2),
     ...(addsAddressToTemplate(edit, start.snapshot) ? ['The address is then fixed for every user of the chart'] : []),
     ...sentenceAbout('It also allows', effectsInWords(findUnstatedEffects(edit))),
@@ -83,7 +83,7 @@ const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string
 function* changedTargets({ snapshot, texts }: VerifiedEdit): Task<string[]> {
   const { built, charts } = yield* snapshot.targets()
   const paths = [...texts.keys()].map(uri => resolvePath(uri))
-  const applied = built.filter(target => isSwitchedOn(target) && target.resources.length > 0)
+  const applied = built.filter(target => isEnabled(target) && target.resources.length > 0)
   const changed = [...applied, ...charts].filter(({ files }) => paths.some(path => files.has(path)))
   return changed.map(({ path }) => snapshot.nameOf(path)).sort()
 }

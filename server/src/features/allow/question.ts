@@ -14,8 +14,8 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { findSourcePaths } from '../../workspace/answers/alternatives.ts'
 import { prepareQuery, selectClusters } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
-import { findSwitchedOffParts, type Switch } from '../../workspace/answers/switches.ts'
 import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
+import { findDisabledParts, type Toggle } from '../../workspace/answers/toggles.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import { toResource } from '../../workspace/kustomize/resource.ts'
@@ -48,8 +48,8 @@ export interface Copy {
   isFallback?: boolean
   /** It has a role, binding or policy that can be repaired, and does not need new objects. */
   hasObjectAtFault: boolean
-  /** What has to be switched on before anything denies: "networkPolicy.enabled=true". */
-  switchTitle?: string
+  /** What has to be enabled before anything denies: "networkPolicy.enabled=true". */
+  toggleTitle?: string
 }
 
 export function groupIntoQuestions(requests: readonly Request[]): Question[] {
@@ -156,8 +156,8 @@ export function* findAskedCluster(
   const clusters = copy?.isFallback ? [...(yield* selection.fallbacks()), ...selection.clusters] : selection.clusters
   const overlap = ({ targets }: ChosenCluster) => targets.filter(({ path }) => copy?.paths.has(path)).length
   const chosen = clusters.reduce((best, next) => (overlap(next) > overlap(best) ? next : best))
-  const switches = copy?.switchTitle === undefined ? [] : yield* switchesIn(chosen, question, snapshot)
-  const { targets, parts } = switches.find(({ title }) => title === copy?.switchTitle)?.cluster ?? chosen
+  const toggles = copy?.toggleTitle === undefined ? [] : yield* togglesIn(chosen, question, snapshot)
+  const { targets, parts } = toggles.find(({ title }) => title === copy?.toggleTitle)?.cluster ?? chosen
   const applied = printed.length > 0 ? [targetOfDocuments(printed)] : []
   const { namespace, hasPlace } = toAsked(chosen)
   return { ...toAsked(joinTargets(snapshot, [...targets, ...applied], parts), namespace), hasPlace }
@@ -168,8 +168,8 @@ function targetOfDocuments(documents: readonly string[]): Target {
   return { source: 'output', path: '', files: new Set(), resources: objects.map(toResource), gaps: [], assumptions: [] }
 }
 
-function* switchesIn(cluster: ChosenCluster, question: Question, snapshot: Snapshot): Task<Switch[]> {
-  return (yield* findSwitchedOffParts(snapshot, cluster, listPolicyKinds(findQuestionAnalyzer(question).id))).switches
+function* togglesIn(cluster: ChosenCluster, question: Question, snapshot: Snapshot): Task<Toggle[]> {
+  return (yield* findDisabledParts(snapshot, cluster, listPolicyKinds(findQuestionAnalyzer(question).id))).toggles
 }
 
 /** The clusters that deny a question, the most likely one first. */
@@ -181,15 +181,15 @@ export function* findDenyingCopies(snapshot: Snapshot, question: Question, optio
   })
   if (denying.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy') return rankCopies(denying)
 
-  // Whoever asks for an edit was denied, so a policy that the files switch off is on in their cluster.
-  const switchedOn = yield* mapTask(selection.clusters, function* (chosen) {
+  // Whoever asks for an edit was denied, so a policy that the files disable is on in their cluster.
+  const enabled = yield* mapTask(selection.clusters, function* (chosen) {
     const { namespace } = toAsked(chosen)
-    const copies = (yield* switchesIn(chosen, question, snapshot)).flatMap(({ title, cluster }) =>
-      toDenyingCopy(toAsked(cluster, namespace), snapshot, question).map(copy => ({ ...copy, switchTitle: title })),
+    const copies = (yield* togglesIn(chosen, question, snapshot)).flatMap(({ title, cluster }) =>
+      toDenyingCopy(toAsked(cluster, namespace), snapshot, question).map(copy => ({ ...copy, toggleTitle: title })),
     )
     return copies.slice(0, 1)
   })
-  return rankCopies(switchedOn.flat())
+  return rankCopies(enabled.flat())
 }
 
 /** Returns none if the cluster allows the question. */

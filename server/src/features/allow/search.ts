@@ -106,7 +106,7 @@ function* deniedByExplain(edit: VerifiedEdit, { questions, options }: Search, { 
     for (const request of question.requests.filter(candidate => !reasons.has(candidate))) {
       const alone: Question = { ...question, requests: [request] }
       const isObstructed = (yield* findAskedCluster(edit, alone, options)).findObstacle() !== undefined
-      // `explain` does not see printed objects, or what is switched off.
+      // `explain` does not see printed objects, or what is disabled.
       if (edit.printed.length > 0 && !isObstructed) continue
       const verdict = yield* verdictUnlessAllowed(request, edit.snapshot, edited.has(request), options)
       if (verdict !== undefined || isObstructed) denied.set(request, verdict ?? 'No file can take the edit')

@@ -7,7 +7,7 @@ import { listAnd } from '../../base/wording.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
 import {
   findListValues,
-  findSwitchValues,
+  findToggleValues,
   formatCutSearch,
   searchInTemplates,
   type ValueChange,
@@ -71,10 +71,10 @@ function* editsForChart(
     installed,
   })
 
-  const { switches, isCut } = yield* findSwitchValues(search, isPromising)
+  const { toggles, isCut } = yield* findToggleValues(search, isPromising)
   if (isCut) omissions.add(`${formatCutSearch(installed.chart)}.`)
-  const inValues = switches.map(values =>
-    toValuesRemedy({ title: `Set ${listAnd(values.map(formatSwitch))} in ${where}`, edits: [], isUsual: true }, values),
+  const inValues = toggles.map(values =>
+    toValuesRemedy({ title: `Set ${listAnd(values.map(formatToggle))} in ${where}`, edits: [], isUsual: true }, values),
   )
   for (const remedy of remedies) {
     const isNewObject = remedy.edits.some(edit => 'values' in edit)
@@ -82,7 +82,7 @@ function* editsForChart(
       const items = place.isDefault ? exactItems.map(item => withoutReleaseLabels(item, installed)) : exactItems
       const isPeerList = remedy.edits.some(edit => 'object' in edit && edit.addedPeers === exactItems)
       if (place.isDefault && namesRelease(items, installed)) continue
-      for (const values of yield* listsFor(search, items, isNewObject ? switches : [])) {
+      for (const values of yield* listsFor(search, items, isNewObject ? toggles : [])) {
         const title = `${remedy.title} with ${listAnd(values.map(formatPath))} in ${where}`
         inValues.push({ ...toValuesRemedy({ ...remedy, title }, values, remedy), isPeerList })
       }
@@ -92,18 +92,18 @@ function* editsForChart(
 }
 
 /**
- * Searches the values for a list that would print these items. A list can belong to an object that is switched off, so
+ * Searches the values for a list that would print these items. A list can belong to an object that is disabled, so
  * it is also searched for with each switch.
  */
 function* listsFor(
   search: ValueSearch,
   items: readonly Json[],
-  switches: readonly (readonly ValueChange[])[],
+  toggles: readonly (readonly ValueChange[])[],
 ): Task<ValueChange[][]> {
-  const bySwitch = yield* mapTask([[], ...switches], function* (values) {
+  const byToggle = yield* mapTask([[], ...toggles], function* (values) {
     return (yield* findListValues(search, items, values)).map(list => [...values, list])
   })
-  return distinctBy(bySwitch.flat(), values => values.at(-1)?.keys.join())
+  return distinctBy(byToggle.flat(), values => values.at(-1)?.keys.join())
 }
 
 /**
@@ -129,5 +129,5 @@ function itemsAddedBy(change: Change): Json[] {
 
 const formatPath = ({ keys }: ValueChange): string => keys.join('.')
 
-const formatSwitch = (change: ValueChange): string =>
+const formatToggle = (change: ValueChange): string =>
   `${formatPath(change)}=${Array.isArray(change.value) ? `{${change.value.join(',')}}` : change.value}`

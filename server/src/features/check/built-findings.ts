@@ -86,7 +86,7 @@ function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
   const findIn = (cluster: () => Cluster): AnalyzerFinding[] =>
     checkPolicy({ object, analyzer }, settings, {
       findOld,
-      isSwitchedOnForCheck: Boolean(build.release?.switches.length),
+      isEnabledForCheck: Boolean(build.release?.toggles.length),
       cluster:
         lookUp &&
         (() => {

@@ -116,7 +116,7 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
     ...locateTextFindings(uri, document, 'comment', notes),
     ...expectations.flatMap(expectation => locateFindings(expectation.host, 'comment', expectation.findings)),
   ]
-  // Severities are applied last, so that a comment for a rule that is switched off does not count as unused.
+  // Severities are applied last, so that a comment for a rule that is disabled does not count as unused.
   const reports = [...kept, ...inComments].flatMap(report =>
     applyConfiguredSeverity(report.finding, options).map(finding =>
       finding === report.finding ? report : { ...report, finding },

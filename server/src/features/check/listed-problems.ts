@@ -41,7 +41,7 @@ export function createProblemLimit(options: CheckOptions): ProblemLimit {
   return {
     isReached,
     add({ object, analyzer }, findings) {
-      // A rule can be switched off.
+      // A rule can be disabled.
       count += findings.flatMap(({ finding }) => applyConfiguredSeverity(finding, options)).length
       return isReached() ? [...findings, { analyzer, finding: tooManyProblems(object) }] : findings
     },

@@ -38,14 +38,14 @@ export interface Surroundings {
   /** Called when a rule asks for other objects; absent if they are not known. */
   cluster?: (() => Cluster) | undefined
   findOld?: FindOld | undefined
-  isSwitchedOnForCheck?: boolean
+  isEnabledForCheck?: boolean
 }
 
 /** The problems in every version of the range. */
 export function checkPolicy(
   { object, analyzer }: SupportedObject,
   options: CheckOptions & Pick<CheckSettings, 'snapshot' | 'isRuleOff'>,
-  { cluster, findOld, isSwitchedOnForCheck }: Surroundings,
+  { cluster, findOld, isEnabledForCheck }: Surroundings,
 ): AnalyzerFinding[] {
   const { kubernetesVersion, snapshot, isRuleOff } = options
   const { gates, bucketPermission } = resolveServerSettings(options)
@@ -60,7 +60,7 @@ export function checkPolicy(
     deployed: cluster && (() => cluster().deployed(analyzer)),
     areTogether: snapshot?.memo(createTogetherTest),
     listDefinitions: snapshot && (() => snapshot.written().manifests.definitions),
-    isSwitchedOnForCheck,
+    isEnabledForCheck,
     // Only the text of a template shows for which versions it prints a field.
     chart: snapshot && !object.rendered ? () => findChartOfTemplate(object, snapshot) : undefined,
   }

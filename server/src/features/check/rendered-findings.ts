@@ -17,16 +17,16 @@ import type { SourceFinding } from './object-findings.ts'
 
 /** A finding about the output of a template, which says what it takes for granted. */
 export function withRenderingNote(finding: Finding, { object, release }: BuiltObject): Finding {
-  const { switches = [], hasDefaultValues } = release ?? {}
+  const { toggles = [], hasDefaultValues } = release ?? {}
   const isUnset = finding.apiServer && hasDefaultValues && hasEmptyOutput(object, finding)
   const notes = [
     ...(isUnset ? ['A value is empty here unless the user of the chart sets it.'] : []),
-    ...(switches.length > 0 ? [`Checked with ${joinShortList(switches, 'and', argument => argument)}.`] : []),
+    ...(toggles.length > 0 ? [`Checked with ${joinShortList(toggles, 'and', argument => argument)}.`] : []),
   ]
   // Helm accepts repeated keys. kustomize does not, and Flux passes the output through it.
   const isRepeated = finding.rule === 'yaml/duplicate-key'
   // The chart may expect further values together with the switches.
-  const isUnsure = finding.severity === 'error' && (isRepeated || switches.length > 0)
+  const isUnsure = finding.severity === 'error' && (isRepeated || toggles.length > 0)
   const noted = { ...finding, message: [finding.message, ...notes].join(' ') }
   if (isUnset) return { ...noted, severity: 'information' }
   return isUnsure ? { ...noted, severity: 'warning' } : noted

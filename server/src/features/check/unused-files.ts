@@ -1,9 +1,9 @@
 /** A problem in a file that no cluster gets must not fail a check. Whoever opens or names the file still sees its real severity. */
 import { analyzers } from '../../analyzers/index.ts'
 import type { Problem } from '../../api/problem.ts'
+import { createDisabledTest } from '../../workspace/disabled-files.ts'
 import { createOlderCopyTest } from '../../workspace/older-copies.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { createSwitchedOffTest } from '../../workspace/switched-off-files.ts'
 
 export interface LoweredSeverity {
   severity: 'warning' | 'information'
@@ -16,7 +16,7 @@ export function findLoweredSeverity({ severity, kind, uri }: Problem, snapshot: 
   if (kind === 'config' || (severity !== 'error' && severity !== 'warning')) return undefined
   if (snapshot.memo(createOlderCopyTest)(uri))
     return { severity: 'information', note: 'This file has a newer version.' }
-  const isInDisabledFile = severity === 'error' && isAppliedToCluster(kind) && snapshot.memo(createSwitchedOffTest)(uri)
+  const isInDisabledFile = severity === 'error' && isAppliedToCluster(kind) && snapshot.memo(createDisabledTest)(uri)
   return isInDisabledFile ? { severity: 'warning', note: 'No target applies this file.' } : undefined
 }
 

@@ -2,7 +2,7 @@
  * "No change" is a proof, so each changed file has to be one of three things. It is part of a cluster that was compared. Or it
  * has no object that an answer reads, and no target reads it. Or it is listed here as not compared.
  *
- * Within a cluster, changed-gaps.ts lists what could not be built, and hidden-changes.ts what could not be switched on.
+ * Within a cluster, changed-gaps.ts lists what could not be built, and hidden-changes.ts what could not be enabled.
  */
 
 import { objectsOfDocument } from '../../analyzers/objects.ts'

@@ -18,7 +18,7 @@ import { isKustomization, resolvePath } from '../../workspace/kustomize/kustomiz
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Target } from '../../workspace/target.ts'
-import { isEntryPoint, isSwitchedOn } from '../../workspace/target.ts'
+import { isEnabled, isEntryPoint } from '../../workspace/target.ts'
 import { listAllGaps } from '../query/targets.ts'
 import { isReadByAnswers } from './account.ts'
 import { isFileUnchanged } from './cluster-pairs.ts'
@@ -187,7 +187,7 @@ function formatVersions(inputs: readonly GapInput[]): string {
 /** A note on changed policies that no entry point of Flux or Argo CD reaches, if the repository has any. */
 export function* describeUndeployedChanges(snapshots: Versions<Snapshot>): Task<string[]> {
   const { after } = snapshots
-  const deployed = (yield* after.targets()).built.filter(isSwitchedOn).filter(isEntryPoint)
+  const deployed = (yield* after.targets()).built.filter(isEnabled).filter(isEntryPoint)
   if (deployed.length === 0) return []
   const paths = [...after.files.values()]
     .filter(({ path }) => !deployed.some(({ files }) => files.has(path)) && !isFileUnchanged(path, snapshots))

@@ -10,12 +10,12 @@ import { type InstallableChart, isChart, toReleaseOptions } from '../../workspac
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
 import type { Target } from '../../workspace/target.ts'
-import { isSwitchedOn } from '../../workspace/target.ts'
+import { isEnabled } from '../../workspace/target.ts'
 import { selectTargets } from '../../workspace/target-selection/clusters.ts'
 
 /** The targets of one cluster in both versions. */
 export interface ClusterPair extends Versions<readonly Target[]>, Partial<Pick<Compared, 'except'>> {
-  /** The optional parts that are switched on. */
+  /** The optional parts that are enabled. */
   parts?: readonly string[]
   /** The one that objects without a namespace are applied to. */
   namespace?: string
@@ -100,7 +100,7 @@ function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: Expla
   const others = (yield* snapshots[otherVersion(version)].targets()).charts
   const changed = charts.filter(chart => !others.some(otherChart => hasSameFiles(chart, otherChart, snapshots)))
   const releases = yield* mapTask(changed, chart => chart.deploy(toReleaseOptions(options)))
-  return [...(yield* grouped()).groups.filter(group => group.some(isSwitchedOn)), ...releases.map(release => [release])]
+  return [...(yield* grouped()).groups.filter(group => group.some(isEnabled)), ...releases.map(release => [release])]
 }
 
 function hasSameFiles(a: InstallableChart, b: InstallableChart, snapshots: Versions<Snapshot>): boolean {

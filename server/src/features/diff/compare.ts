@@ -178,13 +178,13 @@ export function* addDisabledChanges(
   settings: DiffSettings,
 ): Task<Diff> {
   const diffs: Partial<Diff>[] = [plain]
-  const { switched, notCompared } = yield* findHiddenChanges(snapshots, pair)
+  const { toggled, notCompared } = yield* findHiddenChanges(snapshots, pair)
   const broken: ChangedLine[] = []
-  for (const { place, variant, condition, ...switchedPair } of switched) {
-    const diff = yield* diffWithJoined(snapshots, { ...pair, ...switchedPair }, settings)
+  for (const { place, variant, condition, ...toggledPair } of toggled) {
+    const diff = yield* diffWithJoined(snapshots, { ...pair, ...toggledPair }, settings)
     const isBroken = place !== undefined && isBrokenByValues(diff, plain)
     const hasInventedLabel =
-      variant !== undefined && printsInventedLabel([...switchedPair.before, ...switchedPair.after], variant)
+      variant !== undefined && printsInventedLabel([...toggledPair.before, ...toggledPair.after], variant)
     if (place && (isBroken || hasInventedLabel)) broken.push(place)
     if (isBroken) continue
     const usable = joinDiffs([{ ...diff, ...(hasInventedLabel && { connections: [] }) }])
@@ -216,9 +216,9 @@ export function* diffWithJoined(
 }
 
 /** A template that prints its values as they are needs real ones. The entries would only be about those that were made up. */
-function isBrokenByValues(switched: ClusterDiff, plain: ClusterDiff): boolean {
+function isBrokenByValues(toggled: ClusterDiff, plain: ClusterDiff): boolean {
   const errorsIn = ({ notCompared = [] }: ClusterDiff) => notCompared.filter(({ isError }) => isError).length
-  return switched.rejectedCount > plain.rejectedCount || errorsIn(switched) > errorsIn(plain)
+  return toggled.rejectedCount > plain.rejectedCount || errorsIn(toggled) > errorsIn(plain)
 }
 
 const asNotCompared = ({ target, path, line }: ChangedLine): NotCompared => ({

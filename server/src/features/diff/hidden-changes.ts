@@ -22,8 +22,8 @@ import { type ClusterPair, isFileUnchanged } from './cluster-pairs.ts'
 import type { ChartVariant } from './invented-values.ts'
 import { findPathInOtherVersion } from './moved-charts.ts'
 
-/** A cluster in both versions, with something switched on. */
-export interface SwitchedPair extends ClusterPair {
+/** A cluster in both versions, with something enabled. */
+export interface ToggledPair extends ClusterPair {
   /** What its entries depend on: "whether vault.enabled=true is set". */
   condition: string
   /** The first changed line of a chart that its values are for. */
@@ -39,13 +39,13 @@ export interface ChangedLine {
 }
 
 export interface HiddenChanges {
-  switched: SwitchedPair[]
+  toggled: ToggledPair[]
   notCompared: NotCompared[]
 }
 
 /**
- * Finds changes that the default build does not show: in templates that a chart's values switch off, and in optional
- * parts of kustomizations. They are returned as further clusters to compare, with those parts switched on.
+ * Finds changes that the default build does not show: in templates that a chart's values disable, and in optional
+ * parts of kustomizations. They are returned as further clusters to compare, with those parts enabled.
  */
 export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterPair): Task<HiddenChanges> {
   const ofCharts = yield* mapTask(pair.after.filter(isChart), after =>
@@ -57,7 +57,7 @@ export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterP
     }),
   )
   return {
-    switched: [...ofCharts.flatMap(({ switched }) => switched), ...withOptionalParts(snapshots, pair)],
+    toggled: [...ofCharts.flatMap(({ toggled }) => toggled), ...withOptionalParts(snapshots, pair)],
     notCompared: ofCharts.flatMap(({ notCompared }) => notCompared),
   }
 }
@@ -80,7 +80,7 @@ function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVa
     path: nameOf(file.path),
     line: findFirstLine(file.text(), statement),
   })
-  const switched = yield* mapTask(mergeVariants(coverages.flatMap(({ renderings }) => renderings)), function* (values) {
+  const toggled = yield* mapTask(mergeVariants(coverages.flatMap(({ renderings }) => renderings)), function* (values) {
     const pair = yield* renderVariant(snapshots, charts, values)
     return { ...pair, place: values.targetStatements[0] && toChangedLine(values.targetStatements[0]) }
   })
@@ -97,7 +97,7 @@ function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVa
   const dependencies = describeChangedDependencies(charts).map(
     (changed): NotCompared => ({ target, ...changed, needsDownload: true }),
   )
-  return { switched, notCompared: [...missed, ...dependencies] }
+  return { toggled, notCompared: [...missed, ...dependencies] }
 }
 
 const MISS_REASONS: Record<MissCause, string> = {
@@ -126,7 +126,7 @@ function* renderVariant(
   snapshots: Versions<Snapshot>,
   installed: ChartVariant['charts'],
   values: ReleaseVariant,
-): Task<SwitchedPair> {
+): Task<ToggledPair> {
   const charts = values.isUpgrade
     ? { before: installed.before && (yield* installed.before.asUpgrade()), after: yield* installed.after.asUpgrade() }
     : installed
@@ -149,7 +149,7 @@ function findFirstLine(text: string, { start, end }: Span): number {
 }
 
 /**
- * Lists the switched-off dependencies of a chart whose version has changed. A dependency that the values switch off is
+ * Lists the disabled dependencies of a chart whose version has changed. A dependency that the values disable is
  * not a gap. But whoever switches it on gets the new version, so it is not compared.
  */
 function describeChangedDependencies({
@@ -166,15 +166,15 @@ function describeChangedDependencies({
     .filter(source => !known.has(keyOfSource(source)))
     .map(({ name, version }) => ({
       dependency: name,
-      reason: `the dependency ${name} ${version} of chart ${after.chart.name}, which is switched off and not in these files`,
+      reason: `the dependency ${name} ${version} of chart ${after.chart.name}, which is disabled and not in these files`,
     }))
 }
 
 /**
- * The further clusters to compare, with changed optional parts switched on. A file next to a kustomization can be
+ * The further clusters to compare, with changed optional parts enabled. A file next to a kustomization can be
  * applied by hand, and a component or a comment can be taken in later.
  */
-function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): SwitchedPair[] {
+function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): ToggledPair[] {
   const parts = findChangedOptionalParts(snapshots, pair)
   if (parts.length === 0) return []
   const names = parts.map(snapshots.after.nameOf)

@@ -9,7 +9,7 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import { createObjectChanges, mapVersions, otherVersion, VERSIONS, type Versions } from '../../objects/changes.ts'
 import { type ChartTarget, isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { isEntryPoint, isSwitchedOn, type Target } from '../../workspace/target.ts'
+import { isEnabled, isEntryPoint, type Target } from '../../workspace/target.ts'
 import {
   createChangeTest,
   type DeployedObject,
@@ -92,7 +92,7 @@ function* findRelatedToChanges(
     )
   return yield* findRelated({
     charts: charts.filter(({ chart }) => !pair.after.some(release => isChart(release) && release.chart === chart)),
-    built: without(built, pair.after).filter(target => isSwitchedOn(target) && !isEntryPoint(target)),
+    built: without(built, pair.after).filter(target => isEnabled(target) && !isEntryPoint(target)),
     kinds: listKindsForChanges(changed),
     participants: [{ type: 'pods', namespace: findWrittenNamespace(changed) }],
     releaseOptions: toReleaseOptions(options),

@@ -52,7 +52,7 @@ const linkTo = ({ uri, range, place }: MarkerLink): string =>
 function markdownFor(policy: SupportedObject, spot: Spot, options: FeatureOptions): string | undefined {
   const { analyzer, object } = policy
   const kindHover = analyzer.editing.hover(object, spot, createCheckContext(options, analyzer, object))
-  // In a chart, only the lines that the values switch off have no real names.
+  // In a chart, only the lines that the values disable have no real names.
   const isVague = kindHover === undefined || (options.deployed !== undefined && hasPlaceholder(kindHover))
   const markdown = isVague ? schemaHover(policy, spot, options) : kindHover
   return markdown && displayText(markdown)

@@ -83,7 +83,7 @@ export function* findMissingInCharts(
     const { renderings, unreached } = yield* release.coverKinds(ROLES_AND_BINDINGS)
     for (const { set } of renderings)
       if (missing.length > 0) missing = withoutGranted(missing, yield* release.withValues(set))
-    // A text that no values switch on, or a template that fails, may still have the permission.
+    // A text that no values enable, or a template that fails, may still have the permission.
     const unknownTexts = [
       ...unreached.map(({ file, statement }) => file.text().slice(statement.start, statement.end)),
       ...release.gaps.flatMap(gap => failedTemplateOf(gap) ?? []),

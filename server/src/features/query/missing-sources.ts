@@ -8,7 +8,7 @@ import { keyOfSource } from '../../workspace/downloads.ts'
 import { deployerKindOf } from '../../workspace/gitops/kinds.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Target } from '../../workspace/target.ts'
-import { isEntryPoint, isSwitchedOn } from '../../workspace/target.ts'
+import { isEnabled, isEntryPoint } from '../../workspace/target.ts'
 
 /** What `whichrule download` has to get. The downloads can name further sources. */
 export function* findMissingSources(snapshot: Snapshot, { target: name }: ExplainOptions = {}): Task<RemoteSource[]> {
@@ -27,7 +27,7 @@ export function* findMissingSources(snapshot: Snapshot, { target: name }: Explai
 
 /** Tests whether a cluster can get a gap. If an entry point applies itself, no cluster gets the applications next to it. */
 export function createAppliedTest(targets: readonly Target[]): (gap: Gap, target: Target) => boolean {
-  const hasCluster = targets.some(target => target.isCluster && isSwitchedOn(target))
+  const hasCluster = targets.some(target => target.isCluster && isEnabled(target))
   return ({ object }, target) =>
-    isSwitchedOn(target) && (!hasCluster || isEntryPoint(target) || !object || !deployerKindOf(object))
+    isEnabled(target) && (!hasCluster || isEntryPoint(target) || !object || !deployerKindOf(object))
 }

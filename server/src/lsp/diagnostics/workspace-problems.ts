@@ -96,7 +96,7 @@ const NO_DIAGNOSTICS = JSON.stringify([])
 
 /**
  * Finds the same diagnostics as for an open file. Hints are left out, because they only fade text, and no editor lists
- * them. In a file that is switched off, errors are warnings.
+ * them. In a file that is disabled, errors are warnings.
  */
 async function findDiagnostics(
   sources: Sources,

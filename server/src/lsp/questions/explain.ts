@@ -5,7 +5,7 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { filterPolicies, findObjectsFromDocument } from '../../features/editor/deployed-objects.ts'
-import { suggestFollowUps, suggestSwitches } from '../../features/editor/questions/follow-ups.ts'
+import { suggestFollowUps, suggestToggles } from '../../features/editor/questions/follow-ups.ts'
 import { requestExamplesTask } from '../../features/editor/request-examples.ts'
 import { moveAuditToSentRequests } from '../../features/query/command-answers.ts'
 import { explainRequest as explainInSnapshot, titleOfAnalyzer } from '../../features/query/explain.ts'
@@ -71,7 +71,7 @@ function* answerExplain(
   const followUps = main
     ? [
         ...suggestFollowUps(text, main, snapshot, options),
-        ...suggestSwitches(main.explanations, snapshot, options.target),
+        ...suggestToggles(main.explanations, snapshot, options.target),
       ]
     : []
   return {

@@ -24,13 +24,7 @@ import { describeAuditMode } from './audit-mode.ts'
 import type { ComparedAnswer, Condition } from './compare.ts'
 import { createQueryContext, type QueryContext, type SnapshotQuery } from './context.ts'
 import { findGapConditions } from './gaps.ts'
-import {
-  describeCutSearches,
-  describeLeftOut,
-  describeRejectedBuilds,
-  describeSwitches,
-  type Outcome,
-} from './notes.ts'
+import { describeCutSearches, describeLeftOut, describeRejectedBuilds, describeToggles, type Outcome } from './notes.ts'
 import { describeTargets, notesOnUnread } from './provenance.ts'
 import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
 
@@ -127,10 +121,10 @@ function describeAbsence<T>(
   const parts = query.participants.flatMap(participant =>
     targets.flatMap(target => findPartsWithParticipant(target, participant)),
   )
-  const switchedOff = formatShortList([...new Set(parts.map(snapshot.nameOf))], unquoted)
+  const disabled = formatShortList([...new Set(parts.map(snapshot.nameOf))], unquoted)
   const notes = [
     ...(query.request ? [] : notesOnUnread(snapshot)),
-    ...(parts.length > 0 ? [`Only what is switched off has it: ${switchedOff}`] : []),
+    ...(parts.length > 0 ? [`Only what is disabled has it: ${disabled}`] : []),
   ]
   return { ...emptyProvenance(), notes, ...(gaps.some(canBeDownloaded) && { needsDownload: true }) }
 }
@@ -159,8 +153,8 @@ function* describeProvenance<T>(
   // An answer to a request names the condition of a gap, so the cause is a note. A list names the cause itself.
   const causes = query.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
   const isDenied = query.connectionOf?.(answer.value)?.allowed === false && !query.isObserved
-  const switchNotes = yield* describeSwitches(context, outcome)
-  const switches = switchNotes.flatMap(({ values }) => values ?? [])
+  const toggleNotes = yield* describeToggles(context, outcome)
+  const toggles = toggleNotes.flatMap(({ values }) => values ?? [])
   const leftOut = yield* describeLeftOut(context, outcome)
   const needsDownload = gapsByCluster.flat().some(gap => gap.needsDownload)
   return {
@@ -170,11 +164,11 @@ function* describeProvenance<T>(
       ...causes,
       ...describeRejectedBuilds(context, outcome),
       ...(isDenied ? yield* describeAuditMode(snapshot, outcome.shown) : []),
-      ...switchNotes.map(({ text }) => text),
+      ...toggleNotes.map(({ text }) => text),
       ...leftOut.notes,
     ],
     ...(leftOut.notShown.length > 0 && { notShown: leftOut.notShown }),
-    ...(switches.length > 0 && { switches }),
+    ...(toggles.length > 0 && { toggles }),
     ...(needsDownload && { needsDownload }),
   }
 }

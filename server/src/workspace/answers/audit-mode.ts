@@ -35,5 +35,5 @@ export function* describeAuditMode(snapshot: Snapshot, { targets }: ChosenCluste
   const file = candidates.find(candidate => !candidate.download && findAuditModeLine(candidate) !== undefined)
   if (!file) return []
   const place = `${snapshot.nameOf(file.path)}:${findAuditModeLine(file)}`
-  return [`With Cilium's audit mode, which ${place} switches on: logged, and not dropped`]
+  return [`With Cilium's audit mode, which ${place} enables: logged, and not dropped`]
 }

@@ -27,7 +27,7 @@ export interface SnapshotQuery<T> extends ClusterQuery<T> {
   connectionOf?(value: T): ConnectionOutcome | undefined
   /** The policies and roles that would have to allow a denied request. Values that add a rule to them are tried. */
   denyingObjects?(value: T): readonly KubernetesObject[]
-  /** A value in one word: "denied". Without it, what is switched off or left out is not tried. */
+  /** A value in one word: "denied". Without it, what is disabled or left out is not tried. */
   wordFor?(value: T): string
   /** For a request that has happened: whether a value agrees with that. Of alternatives, only those that do are asked. */
   isObserved?: ((value: T) => boolean) | undefined

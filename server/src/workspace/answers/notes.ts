@@ -13,7 +13,7 @@ import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { toReleaseOptions } from '../charts/chart-target.ts'
 import { formatCutSearch } from '../charts/policy-templates.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
+import { isEnabled, isEntryPoint, type Target } from '../target.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import { joinGroup, type TargetSelection } from '../target-selection/clusters.ts'
 import { ANYWHERE, listPolicyKinds } from '../target-selection/contents.ts'
@@ -23,7 +23,7 @@ import { listChartsWithCutSearch } from '../target-selection/releases.ts'
 import type { ComparedAnswer } from './compare.ts'
 import type { QueryContext } from './context.ts'
 import { findGapConditions } from './gaps.ts'
-import { findDisabledRules, findSwitchedOffParts, type Switch } from './switches.ts'
+import { findDisabledParts, findDisabledRules, type Toggle } from './toggles.ts'
 
 /** An answer, and where it comes from. */
 export interface Outcome<T> {
@@ -33,13 +33,13 @@ export interface Outcome<T> {
   answer: ComparedAnswer<T>
 }
 
-export type SwitchNote = { text: string } & Partial<Pick<Switch, 'values'>>
+export type ToggleNote = { text: string } & Partial<Pick<Toggle, 'values'>>
 
-/** What is switched off, and would change the answer. */
-export function* describeSwitches<T>(
+/** What is disabled, and would change the answer. */
+export function* describeToggles<T>(
   { snapshot, query, ask }: QueryContext<T>,
   { shown, answer }: Outcome<T>,
-): Task<SwitchNote[]> {
+): Task<ToggleNote[]> {
   const { wordFor, analyzer, participants } = query
   if (!wordFor || answer.conditions.length > 0 || query.isFinal?.(answer.value)) return []
   // An end that nothing has leaves the answer open, and the values may only have switched it off.
@@ -48,8 +48,8 @@ export function* describeSwitches<T>(
   )
   const needsEnd = lacksEnd && wordFor(answer.value) === 'depends'
   const kinds = [...listPolicyKinds(analyzer.id), ...(needsEnd ? WORKLOAD_KINDS : [])]
-  const { switches, together, untried } = yield* findSwitchedOffParts(snapshot, shown, kinds)
-  const describe = function* ({ title, cluster, values }: Switch): Task<SwitchNote[]> {
+  const { toggles, together, untried } = yield* findDisabledParts(snapshot, shown, kinds)
+  const describe = function* ({ title, cluster, values }: Toggle): Task<ToggleNote[]> {
     const { value } = yield* ask([cluster])
     const isOther = !query.isSame(value, answer.value) && wordFor(value) !== 'depends'
     return isOther ? [{ text: `With ${title}: ${wordFor(value)}`, ...(values && { values }) }] : []
@@ -58,11 +58,11 @@ export function* describeSwitches<T>(
   const denying = wordFor(answer.value) === 'denied' ? (query.denyingObjects?.(answer.value) ?? []) : []
   const ofRules = yield* findDisabledRules(snapshot, shown, denying)
   const alone = (yield* mapTask(
-    distinctBy([...switches, ...ofRules], ({ title }) => title),
+    distinctBy([...toggles, ...ofRules], ({ title }) => title),
     describe,
   )).flat()
   const notes = alone.length === 0 && together ? yield* describe(together) : alone
-  return untried > 0 ? [...notes, { text: `Not tried: ${untried} more of the files that are switched off` }] : notes
+  return untried > 0 ? [...notes, { text: `Not tried: ${untried} more of the files that are disabled` }] : notes
 }
 
 /** Names the kustomizations that kustomize rejects, as far as they build into the namespaces of the query. */
@@ -195,7 +195,7 @@ function describeUnreached<T>({ snapshot }: QueryContext<T>, { selection, asked 
   const tools = [...new Set(selection.entryPoints.flatMap(entryPoint => entryPoint.tools ?? []))].sort()
   if (selection.isEmpty || tools.length === 0) return []
   const doesNotDeploy = `${listAnd(tools)} ${tools.length > 1 ? 'do' : 'does'} not deploy`
-  const isActiveEntryPoint = (target: Target) => isEntryPoint(target) && isSwitchedOn(target)
+  const isActiveEntryPoint = (target: Target) => isEntryPoint(target) && isEnabled(target)
   const withEntryPoint = asked.filter(({ targets }) => targets.some(isActiveEntryPoint))
   if (withEntryPoint.length === 0) return [`${doesNotDeploy} these files`]
   const joined = withEntryPoint.flatMap(({ targets }) => targets.filter(target => !isEntryPoint(target)))

@@ -9,12 +9,7 @@ import type { Gap } from '../../cluster/gap.ts'
 import { IN_TARGET } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { Coverage } from '../../helm/cover.ts'
-import {
-  coverTemplates,
-  findArgumentsToSwitchOn,
-  findSwitchArguments,
-  type Switches,
-} from '../../helm/offered-values.ts'
+import { coverTemplates, findArgumentsToEnable, findToggleArguments, type Toggles } from '../../helm/offered-values.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
 import { formatMinor } from '../../kubernetes/version.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
@@ -76,7 +71,7 @@ export interface ChartTarget extends Target {
   /** The same with the values that make one of these print something; undefined if none are found. */
   withTemplate(template: ChartFile): Task<{ set: readonly string[]; target: ChartTarget } | undefined>
   /** For each disabled list item in these templates, the arguments of --set that enable it. */
-  findItemSwitches(templates: readonly ChartFile[]): Task<Switches<string>>
+  findItemToggles(templates: readonly ChartFile[]): Task<Toggles<string>>
   /** The further values with which it runs the statements that differ from another version. */
   coverChanges(counterpartOf: CounterpartOf): Task<ChangeCoverage>
   /** The further values with which it runs all conditional statements of its templates for these kinds. */
@@ -86,8 +81,8 @@ export interface ChartTarget extends Target {
 export const isChart = (target: Target): target is ChartTarget => target.source === 'chart'
 
 export interface InstallableChart {
-  /** For each object of these kinds that the values switch off in a release, the arguments of --set that switch it on. */
-  findSwitches(releaseOptions: ReleaseOptions, kinds: readonly string[]): Task<Switches<string>>
+  /** For each object of these kinds that the values disable in a release, the arguments of --set that switch it on. */
+  findToggles(releaseOptions: ReleaseOptions, kinds: readonly string[]): Task<Toggles<string>>
   chart: Chart
   definition: TargetDefinition
   /** An option or .whichrule.yaml defines it. */
@@ -99,7 +94,7 @@ export interface InstallableChart {
   deploy(releaseOptions: ReleaseOptions): Task<ChartTarget>
 }
 
-/** A question needs the default release and a few that it may tell. Each keeps those with values switched on. */
+/** A question needs the default release and a few that it may tell. Each keeps those with values enabled. */
 const RELEASES_KEPT = 16
 
 /**
@@ -125,7 +120,7 @@ export function findInstallableChart(
 }
 
 /** What all releases of a chart have in common. A file of values that is missing is its path. */
-interface ChartInputs extends Omit<InstallableChart, 'deploy' | 'findSwitches' | 'files'> {
+interface ChartInputs extends Omit<InstallableChart, 'deploy' | 'findToggles' | 'files'> {
   valuesFiles: readonly (ChartFile | string)[]
   files: ReadonlyMap<string, ReturnType<Project['fileAt']>>
 }
@@ -134,18 +129,18 @@ interface ChartInputs extends Omit<InstallableChart, 'deploy' | 'findSwitches' |
 function createInstallable(inputs: ChartInputs): InstallableChart {
   const { chart, definition, isNamed, path, files } = inputs
   const releases = memoizeLast(
-    choiceAsJson => onceTask(() => deployRelease(inputs, JSON.parse(choiceAsJson))),
+    optionsAsJson => onceTask(() => deployRelease(inputs, JSON.parse(optionsAsJson))),
     RELEASES_KEPT,
   )
-  function serializeChoice({ kubernetesVersion, set = [], onlyKinds, ...choice }: ReleaseOptions): string {
+  function serializeOptions({ kubernetesVersion, set = [], onlyKinds, ...releaseOptions }: ReleaseOptions): string {
     // Helm accepts capitals in the name of a chart, but not in that of a release.
-    const release = definition.release ?? choice.release ?? chart.name.toLowerCase()
-    const namespace = definition.namespace ?? choice.namespace ?? 'default'
+    const release = definition.release ?? releaseOptions.release ?? chart.name.toLowerCase()
+    const namespace = definition.namespace ?? releaseOptions.namespace ?? 'default'
     return JSON.stringify({ kubernetesVersion, release, namespace, set, onlyKinds })
   }
   // They are kept apart from the releases, because trying the switches pushes their own release out of that cache.
-  const switches = memoizeLast(
-    choiceAsJson => onceTask(() => findSwitchesOfKinds(inputs, JSON.parse(choiceAsJson))),
+  const toggles = memoizeLast(
+    optionsAsJson => onceTask(() => findTogglesOfKinds(inputs, JSON.parse(optionsAsJson))),
     RELEASES_KEPT,
   )
   return {
@@ -154,15 +149,15 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
     isNamed,
     path,
     files: new Set(files.keys()),
-    deploy: releaseOptions => releases(serializeChoice(releaseOptions))(),
-    findSwitches: (releaseOptions, onlyKinds) => switches(serializeChoice({ ...releaseOptions, onlyKinds }))(),
+    deploy: releaseOptions => releases(serializeOptions(releaseOptions))(),
+    findToggles: (releaseOptions, onlyKinds) => toggles(serializeOptions({ ...releaseOptions, onlyKinds }))(),
   }
 }
 
-function findSwitchesOfKinds(inputs: ChartInputs, releaseOptions: ReleaseOptions): Task<Switches<string>> {
+function findTogglesOfKinds(inputs: ChartInputs, releaseOptions: ReleaseOptions): Task<Toggles<string>> {
   const { onlyKinds: kinds = [] } = releaseOptions
   const search = searchInTemplates({ chart: inputs.chart, release: toRelease(inputs, releaseOptions) }, kinds)
-  return findSwitchArguments(search, text => listWrittenKinds(text).some(kind => kinds.includes(kind)))
+  return findToggleArguments(search, text => listWrittenKinds(text).some(kind => kinds.includes(kind)))
 }
 
 function toRelease({ chart, definition, valuesFiles }: ChartInputs, releaseOptions: ReleaseOptions): Release {
@@ -236,15 +231,15 @@ function createValueSearches(
   chart: Chart,
   release: Release,
   withValues: ChartTarget['withValues'],
-): Pick<ChartTarget, 'withValues' | 'withTemplate' | 'findItemSwitches' | 'coverKinds'> {
-  const switches = memoize((template: ChartFile) => onceTask(() => findArgumentsToSwitchOn(chart, release, template)))
+): Pick<ChartTarget, 'withValues' | 'withTemplate' | 'findItemToggles' | 'coverKinds'> {
+  const toggles = memoize((template: ChartFile) => onceTask(() => findArgumentsToEnable(chart, release, template)))
   return {
     withValues,
     *withTemplate(template) {
-      const set = yield* switches(template)()
+      const set = yield* toggles(template)()
       return set && { set, target: yield* withValues(set) }
     },
-    findItemSwitches: templates => findSwitchArguments({ chart, release, templates: new Set(templates) }, hasListItem),
+    findItemToggles: templates => findToggleArguments({ chart, release, templates: new Set(templates) }, hasListItem),
     coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
   }
 }

@@ -14,16 +14,16 @@ import type { ChartTarget, InstallableChart, ReleaseOptions } from './chart-targ
 
 export interface CheckedRelease {
   target: Target
-  /** The arguments of --set that switch on the template. */
-  switches: readonly string[]
+  /** The arguments of --set that enable the template. */
+  toggles: readonly string[]
   /** No one has chosen values for it. */
   hasDefaultValues: boolean
 }
 
 /**
  * The releases in which the file at `path` is checked: the default one, and one for each template with a policy that the
- * values switch off. If the file is a template, only that one is switched on. Values and helpers can affect any template,
- * so for them each is switched on in turn.
+ * values disable. If the file is a template, only that one is enabled. Values and helpers can affect any template,
+ * so for them each is enabled in turn.
  */
 export function* listCheckedReleases(
   chart: InstallableChart,
@@ -34,15 +34,15 @@ export function* listCheckedReleases(
   const { namespace = releaseOptions.namespace, values = [], set = [] } = chart.definition
   const affectsAllTemplates =
     /(?:^|\/)(?:values\.yaml|_[^/]*)$/.test(path) || values.some(valuesFile => resolvePath(valuesFile) === path)
-  const switchedOffTemplates = release.silent.filter(
+  const disabledTemplates = release.silent.filter(
     file => (affectsAllTemplates || file.path === path) && mayPrintSupportedObject(file),
   )
-  const switchedOnReleases = yield* mapTask(switchedOffTemplates, release.withTemplate)
-  const switchesByRelease = new Map([[release, [] as readonly string[]]])
-  for (const switchedOn of switchedOnReleases) if (switchedOn) switchesByRelease.set(switchedOn.target, switchedOn.set)
-  return Array.from(switchesByRelease, ([target, switches]) => ({
+  const enabledReleases = yield* mapTask(disabledTemplates, release.withTemplate)
+  const togglesByRelease = new Map([[release, [] as readonly string[]]])
+  for (const enabled of enabledReleases) if (enabled) togglesByRelease.set(enabled.target, enabled.set)
+  return Array.from(togglesByRelease, ([target, toggles]) => ({
     target: namespace === undefined ? inAnyNamespace(target) : target,
-    switches,
+    toggles,
     hasDefaultValues: values.length + set.length === 0,
   }))
 }

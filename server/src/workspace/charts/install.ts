@@ -64,7 +64,7 @@ export const installedChartOf = ({ rendered }: KubernetesObject): InstalledChart
 interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
   /** Objects without a namespace do not get that of the release, as in `helm template`. */
   keepsNamespaces?: boolean
-  /** The same release before a template was switched on. What it has printed too is not parsed again. */
+  /** The same release before a template was enabled. What it has printed too is not parsed again. */
   base?: Installation | undefined
   /** Only the templates that can print one of these kinds are rendered. */
   onlyKinds?: readonly string[] | undefined
@@ -110,7 +110,7 @@ export function* installRelease(
 
 /**
  * Parses what one template printed, unless the earlier rendering printed the same text. Invalid YAML gives no
- * resources, and those of tests are switched off.
+ * resources, and those of tests are disabled.
  */
 function parseOutput(
   output: Output,

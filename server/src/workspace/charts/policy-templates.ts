@@ -7,7 +7,7 @@ import { canPrintKind } from './template-kinds.ts'
 
 export {
   findListValues,
-  findSwitchValues,
+  findToggleValues,
   nestValues,
   type ValueChange,
   type ValueSearch,

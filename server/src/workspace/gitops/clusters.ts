@@ -43,7 +43,7 @@ const hasUnknownGenerator = ({ entries }: Group): boolean =>
 /** `unused`: the single files of applications that a cluster which applies itself does not reach, or that a kustomization or an Application leaves out. */
 interface Grouping {
   groups: Group[]
-  /** Applications that are probably not applied anywhere. They count as switched off. */
+  /** Applications that are probably not applied anywhere. They count as disabled. */
   unused: Group[]
 }
 

@@ -66,7 +66,7 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   const entries = yield* followOutermostStarts([...findStarts(tools, definitions), ...chartStarts], tools, reuse)
   const { groups, unused } = yield* groupEntries(entries.sort((a, b) => (a.path < b.path ? -1 : 1)))
   const names = new Set<string>()
-  const deploy = (group: Group) => toTargets(group, { names, project, isSwitchedOff: unused.includes(group) }, reuse)
+  const deploy = (group: Group) => toTargets(group, { names, project, isDisabled: unused.includes(group) }, reuse)
   return { entryPoints: (yield* mapTask([...groups, ...unused], deploy)).flat(), tools: getTools }
 }
 
@@ -126,7 +126,7 @@ const ENTRY_KINDS = /^(?:Kustomization|FluxInstance|Application)/
  */
 function* toTargets(
   { path, entries }: Group,
-  { names, project, isSwitchedOff }: { names: Set<string>; project: Project; isSwitchedOff: boolean },
+  { names, project, isDisabled }: { names: Set<string>; project: Project; isDisabled: boolean },
   reuse: Reuse,
 ): Task<Target[]> {
   const parts = entries.flatMap(({ parts }) => parts)
@@ -148,9 +148,9 @@ function* toTargets(
     const parts = yield* withApisOfCluster(firstParts)
     const name = cluster === '' ? base : `${base || '.'}@${cluster}`
     const inputs = parts.flatMap(({ applied, optional, assumptions }) => [applied, optional, assumptions.join()])
-    return reuse(`cluster ${name}`, [...inputs, isSwitchedOff, isCluster], (): Target => {
+    return reuse(`cluster ${name}`, [...inputs, isDisabled, isCluster], (): Target => {
       const target = joinParts(name, parts, namespace)
-      return { ...target, isSwitchedOff, isCluster, embedded: embeddedInFiles(target.files, project) }
+      return { ...target, isDisabled, isCluster, embedded: embeddedInFiles(target.files, project) }
     })
   })
 }

@@ -23,7 +23,7 @@ export interface Part {
   applied: Applied
   /** The cluster that gets the objects; "" for that of the start. */
   cluster: string
-  /** The file or folder that has to be switched on first. */
+  /** The file or folder that has to be enabled first. */
   optional?: string | undefined
   application?: Application
   /** The number of applications that lead to it. */
@@ -59,7 +59,7 @@ const ORDER = {
   /** It lacks a ConfigMap or Secret, which can be among its own objects. */
   mayProvideItself: 2,
   lacksInput: 3,
-  isSwitchedOff: 4,
+  isDisabled: 4,
 }
 
 /**
@@ -137,7 +137,7 @@ function takeNextApplications(search: Search): { rank: number; applications: Pen
 
 function rankApplication({ application, cluster, optional, depth }: PendingApplication, search: Search): number {
   const { object, folder, needs = [], prepare } = application
-  if (optional !== undefined) return ORDER.isSwitchedOff
+  if (optional !== undefined) return ORDER.isDisabled
   if (depth === 1 && folder !== undefined && isBuiltFrom(resolvePath(object.uri), folder, search.tools.project))
     return ORDER.appliesStart
   if (needs.every(title => search.objectsByTitle.has(`${cluster} ${title}`))) return ORDER.isReady
@@ -233,7 +233,7 @@ export const withPlacedGaps = memoizeByObject((applied: Applied): Applied => {
   return gaps.length === 0 ? applied : { ...applied, gaps }
 })
 
-/** The resources of a part with its assumptions. They are all switched off if its application is. */
+/** The resources of a part with its assumptions. They are all disabled if its application is. */
 export function listPartResources({ applied, optional, assumptions }: Part): readonly Resource[] {
   const resources = optional === undefined ? applied.resources : markAsOptional(applied)(optional)
   return assumptions.length === 0 ? resources : resources.map(resource => withAssumptions(resource, assumptions))

@@ -226,8 +226,8 @@ function toPlaceholderLayer(item: StructReader, chart: Chart): ValuesLayer | und
   if (targetPath === '') return undefined
   const defaults = chart.loaded.files.get('values.yaml')
   const defaultValue = defaults && nodeAt(parseDefaults(defaults), targetPath.split('.'))
-  const isSwitch = defaultValue?.type === 'scalar' && typeof defaultValue.value === 'boolean'
-  return isSwitch ? undefined : { set: `${targetPath}=${PLACEHOLDER}`, isString: true }
+  const isToggle = defaultValue?.type === 'scalar' && typeof defaultValue.value === 'boolean'
+  return isToggle ? undefined : { set: `${targetPath}=${PLACEHOLDER}`, isString: true }
 }
 
 const parseDefaults = memoizeByObject((file: ChartFile) => parseDocument(file.text()).root)

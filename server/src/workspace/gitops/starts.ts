@@ -96,7 +96,7 @@ export function* findChartStarts(project: Project, kubernetesVersion: string, st
   return starts
 }
 
-/** A path, and all that its kustomization includes at any depth. What is switched off is not among them. */
+/** A path, and all that its kustomization includes at any depth. What is disabled is not among them. */
 function listIncludedPaths(path: string, project: Project): string[] {
   const paths = new Set([path])
   for (const path of paths) {

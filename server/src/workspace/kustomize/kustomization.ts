@@ -27,7 +27,7 @@ export interface Kustomization {
   resources: readonly string[]
   /** The folders of components, which change everything that this kustomization takes in. */
   components: readonly string[]
-  /** The files and folders in comments such as "#- ../network-policy", which users can switch on. */
+  /** The files and folders in comments such as "#- ../network-policy", which users can enable. */
   commented: readonly string[]
   /** The files with patches and other changes. */
   patches: readonly string[]
@@ -70,7 +70,7 @@ export function readKustomization({ uri, document }: SourceDocument): Kustomizat
 
 /**
  * Reads a kustomization.yaml. List items that are commented out are kept too, because they show which files are
- * switched off.
+ * disabled.
  */
 export function toKustomization(object: KubernetesObject): Kustomization {
   const { uri, document } = object

@@ -23,7 +23,7 @@ export interface Resource {
   hash?: string
   /** It is from "helmCharts". kustomize 5.8 passes the namespace to Helm, and no longer sets it in such objects. */
   isInflated?: boolean
-  /** It is switched off: this file or folder is next to a kustomization, or in one of its comments, but is not included. Or it is the template of a chart's test. */
+  /** It is disabled: this file or folder is next to a kustomization, or in one of its comments, but is not included. Or it is the template of a chart's test. */
   optional?: string
   /** What its build takes for granted. An answer that reads the object states it. */
   assumptions?: readonly string[]

@@ -2,7 +2,7 @@
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { isChart } from '../charts/chart-target.ts'
-import { isSwitchedOn, type Target } from '../target.ts'
+import { isEnabled, type Target } from '../target.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace, isKindRead } from './contents.ts'
 import type { ListedTargets } from './list.ts'
 import { listParticipants } from './participants.ts'
@@ -15,7 +15,7 @@ import { hasAnyParticipant, isAboutEverything, mayHaveParticipant, type Query } 
  */
 export function chooseTargets(listed: ListedTargets, query: Query): readonly Target[] {
   if (listed.selected.length > 0) return listed.selected
-  const targets = listed.targets.filter(isSwitchedOn)
+  const targets = listed.targets.filter(isEnabled)
   const having = targets.filter(
     target =>
       hasAnyParticipant(target, query) ||

@@ -11,7 +11,7 @@ import { identifyInCluster } from './conflicts.ts'
 /** Targets that share a cluster, with their objects. */
 export interface ChosenCluster {
   targets: readonly Target[]
-  /** The optional parts that are switched on. */
+  /** The optional parts that are enabled. */
   parts: readonly string[]
   /** Each object, with the path of the target or the optional part that has to be applied to get it. */
   sources: ReadonlyMap<KubernetesObject, string>
@@ -20,7 +20,7 @@ export interface ChosenCluster {
 
 /**
  * Joins targets into one cluster that can be asked. It is kept with the snapshot, so that a second question reads
- * no object again. `parts` are switched on.
+ * no object again. `parts` are enabled.
  */
 export function joinTargets(
   snapshot: Snapshot,

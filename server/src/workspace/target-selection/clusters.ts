@@ -24,7 +24,7 @@ import { isNamedParticipant } from '../../analyzers/reads.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Task } from '../../base/task.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
+import { isEnabled, isEntryPoint, type Target } from '../target.ts'
 import { chooseTargets } from './choose.ts'
 import { type ChosenCluster, joinTargets } from './chosen-cluster.ts'
 import type { TargetGroup } from './conflicts.ts'
@@ -65,17 +65,17 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
   yield
 
   const [first] = compared
-  const switchedOn = listed.targets.filter(isSwitchedOn)
+  const enabled = listed.targets.filter(isEnabled)
   const searchNextTo = (shown: TargetGroup) => {
     const unasked = first ? without(listed.targets, [...shown, ...compared.flat()]) : []
     return { unasked, shown, ranking, query }
   }
   return {
-    clusters: (first ? compared : [switchedOn]).map(group => joinGroup(snapshot, group)),
+    clusters: (first ? compared : [enabled]).map(group => joinGroup(snapshot, group)),
     isEmpty: first === undefined,
     isComplete,
     selected: listed.selected,
-    entryPoints: switchedOn.filter(isEntryPoint),
+    entryPoints: enabled.filter(isEntryPoint),
     leftOut: shown => findLeftOut(searchNextTo(shown.targets)),
     *fallbacks() {
       if (!first || listed.selected.length > 0) return []
@@ -100,7 +100,7 @@ function* listWithOpenFile(snapshot: Snapshot, query: Query, options: ExplainOpt
   return withoutOpenFile.targets.some(hasAccount) ? withoutOpenFile : listed
 }
 
-/** The cluster of a group, with the optional parts that step 1 has switched on. */
+/** The cluster of a group, with the optional parts that step 1 has enabled. */
 export const joinGroup = (snapshot: Snapshot, group: TargetGroup): ChosenCluster =>
   joinTargets(
     snapshot,

@@ -20,7 +20,7 @@ export const ANYWHERE = ''
 export const canBeSameNamespace = (a: string, b: string): boolean =>
   a === b || [a, b].some(namespace => namespace === ANYWHERE || hasPlaceholder(namespace))
 
-/** Without what is switched off, and with the objects in the strings of others. */
+/** Without what is disabled, and with the objects in the strings of others. */
 export const appliedObjects = memoizeByObject((target: Target): KubernetesObject[] => [
   ...target.resources.flatMap(resource => (isApplied(resource, target) ? resource.object : [])),
   ...(target.embedded ?? []),

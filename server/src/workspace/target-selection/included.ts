@@ -6,7 +6,7 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { isKustomization, type Kustomization, resolvePath } from '../kustomize/kustomization.ts'
 import { listInputPaths, type Project } from '../project.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
+import { isEnabled, isEntryPoint, type Target } from '../target.ts'
 import { type DeclaredParticipant, findMatches, listDeclaredParticipants } from './participants.ts'
 import { isProgram, type Query } from './query.ts'
 
@@ -37,7 +37,7 @@ function* findHiddenKustomizations(
   const project = snapshot.project()
   const isInNamespace = ({ namespace, isBound, selector }: DeclaredParticipant) =>
     namespace === participant.namespace && !isBound && !selector
-  const enabled = built.filter(isSwitchedOn)
+  const enabled = built.filter(isEnabled)
   const keeping = enabled.filter(target => isEntryPoint(target) || listDeclaredParticipants(target).some(isInNamespace))
   const overlays = enabled.filter(target => target.source === 'kustomization' && !keeping.includes(target))
   const paths = new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))

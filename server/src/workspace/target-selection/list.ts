@@ -7,7 +7,7 @@ import { type ChartTarget, isFileOfChart, toReleaseOptions } from '../charts/cha
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Target } from '../target.ts'
-import { isSwitchedOn } from '../target.ts'
+import { isEnabled } from '../target.ts'
 import { withIncludedKustomizations } from './included.ts'
 import { withMissingAccount } from './missing-account.ts'
 import { preloadObjects } from './participants.ts'
@@ -25,7 +25,7 @@ export interface ListedTargets {
 
 /**
  * Lists what a question can be about. Kustomizations and plain files are always built, but only the charts that can
- * matter are rendered. The open file is switched on if its kustomization or the values leave it out.
+ * matter are rendered. The open file is enabled if its kustomization or the values leave it out.
  */
 export function* listTargetsFor(snapshot: Snapshot, query: Query, options: ExplainOptions): Task<ListedTargets> {
   const { charts, includedCharts, ...withoutCharts } = yield* snapshot.targets()
@@ -71,21 +71,21 @@ function createSelectionTest(snapshot: Snapshot, { target }: ExplainOptions): Se
   return () => settings.input === undefined && files.size === 1
 }
 
-/** Whoever edits a file that is switched off wants answers with it. */
+/** Whoever edits a file that is disabled wants answers with it. */
 const withOpenFile = memoizeByObject((target: Target) =>
   memoizeLast((path: string): Target => {
     const parts = target.resources.flatMap(({ object, optional }) =>
       optional !== undefined && resolvePath(object.uri) === path ? optional : [],
     )
-    return parts.length === 0 && isSwitchedOn(target)
+    return parts.length === 0 && isEnabled(target)
       ? target
-      : { ...target, isSwitchedOff: false, openParts: [...new Set(parts)] }
+      : { ...target, isDisabled: false, openParts: [...new Set(parts)] }
   }),
 )
 
-/** The same for a template that the values switch off. */
+/** The same for a template that the values disable. */
 function* withOpenTemplate(release: ChartTarget, openFile: string | undefined): Task<Target> {
   const template = release.silent.find(({ path }) => path === openFile)
-  const switched = template && (yield* release.withTemplate(template))
-  return switched?.target ?? release
+  const toggled = template && (yield* release.withTemplate(template))
+  return toggled?.target ?? release
 }

@@ -7,7 +7,7 @@ import { inTargetNamespace } from '../../objects/applied-to.ts'
 import type { InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { replaceSubjectAccounts } from '../kustomize/names.ts'
 import { type Resource, readObjectName, withRoot } from '../kustomize/resource.ts'
-import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
+import { isEnabled, isEntryPoint, type Target } from '../target.ts'
 import { findMatches, findMatchesInAnyNamespace } from './participants.ts'
 import { hasParticipant, mayHaveParticipant, type Query } from './query.ts'
 import { chooseReleases } from './releases.ts'
@@ -21,7 +21,7 @@ export interface AccountSearch {
 }
 
 /**
- * The targets, together with the first of these that has the account of the question: what is switched off, another
+ * The targets, together with the first of these that has the account of the question: what is disabled, another
  * release of an included chart, or, after a denial, a kustomization in the account's namespace.
  */
 export function* withMissingAccount(query: Query, search: AccountSearch): Task<readonly Target[]> {
@@ -31,13 +31,13 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
   if (!account) return targets
   const hasAccount = (target: Target) => hasParticipant(target, account)
   const canHaveAccount = (target: Target) => hasAccount(target) || mayHaveParticipant(target, account)
-  const having = targets.filter(isSwitchedOn).filter(canHaveAccount)
+  const having = targets.filter(isEnabled).filter(canHaveAccount)
   if (having.length > 0) return withoutBundles(targets, having, account)
   const replaceIfFound = (change: (target: Target) => Target) =>
     targets.map(target => [change(target)].find(hasAccount) ?? target)
 
-  const switchedOn = replaceIfFound(target => switchOnAccount(target, account, nameOf))
-  if (switchedOn.some(hasAccount)) return switchedOn
+  const enabled = replaceIfFound(target => enableAccount(target, account, nameOf))
+  if (enabled.some(hasAccount)) return enabled
   // With a free release name, any chart would fit any account.
   const namedCharts = includedCharts.filter(({ chart }) => account.name?.includes(chart.name))
   const releases = (yield* chooseReleases(namedCharts, query.participants, releaseOptions, () => false)).filter(
@@ -61,19 +61,19 @@ function withoutBundles(
   const isBundle = (target: Target) => findMatches(account, target).length > 0 && !hasOwnAccount(target)
   if (!having.every(isBundle)) return targets
   const moved = targets.map(target => [moveToAccount(target, account)].find(hasOwnAccount) ?? target)
-  return moved.filter(isSwitchedOn).some(hasOwnAccount) ? moved.filter(target => !isBundle(target)) : targets
+  return moved.filter(isEnabled).some(hasOwnAccount) ? moved.filter(target => !isBundle(target)) : targets
 }
 
-/** Switches on an unused application, or the optional parts that have the account. */
-function switchOnAccount(target: Target, account: Participant, nameOf: AccountSearch['nameOf']): Target {
+/** Enables an unused application, or the optional parts that have the account. */
+function enableAccount(target: Target, account: Participant, nameOf: AccountSearch['nameOf']): Target {
   if (hasParticipant(target, account)) {
     const assumptions = [...target.assumptions, `${nameOf(target.path)} is applied`]
-    return { ...target, isSwitchedOff: false, assumptions }
+    return { ...target, isDisabled: false, assumptions }
   }
   // What a cluster of Flux or Argo CD has in a comment does not run there.
   const parts = isEntryPoint(target) ? [] : findPartsWithParticipant(target, account)
   if (parts.length === 0) return target
-  return { ...target, isSwitchedOff: false, openParts: [...(target.openParts ?? []), ...parts] }
+  return { ...target, isDisabled: false, openParts: [...(target.openParts ?? []), ...parts] }
 }
 
 /** The optional parts of a target that have a participant. */

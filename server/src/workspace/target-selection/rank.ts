@@ -5,7 +5,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { compareChartVersions } from '../../helm/chart.ts'
 import { isChart } from '../charts/chart-target.ts'
 import { isClusterServiceVersion } from '../operator-bundles.ts'
-import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
+import { isEnabled, isEntryPoint, type Target } from '../target.ts'
 import { createRepetitionTest } from './conflicts.ts'
 import { appliedObjects } from './contents.ts'
 import type { ListedTargets } from './list.ts'
@@ -28,7 +28,7 @@ export interface Ranking {
  * built source, and older versions of a chart. A target with the open file never loses.
  */
 export function rankTargets(listed: ListedTargets, chosen: readonly Target[], query: Query): Ranking {
-  const joinable = listed.targets.filter(target => isSwitchedOn(target) && !isEntryPoint(target))
+  const joinable = listed.targets.filter(target => isEnabled(target) && !isEntryPoint(target))
   const others = without(joinable, chosen)
   if (listed.selected.length > 0) return { winners: chosen, others, required: [], joinedEntryPoints: [] }
 

@@ -98,34 +98,30 @@ const hasAddedPart = (probed: string): boolean => probed !== PROBE
 
 /**
  * The release of one chart that has the most participants, with the values that switch them on. The account "vault-csi" can be
- * one that the chart vault switches off, or the main account of a release with that whole name. The shorter name wins.
+ * one that the chart vault disables, or the main account of a release with that whole name. The shorter name wins.
  */
 export function* chooseRelease(
   chart: InstallableChart,
   participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
-  const { withDefaultValues, components, kinds, switches } = yield* searchSwitches(chart, participants, releaseOptions)
+  const { withDefaultValues, components, kinds, toggles } = yield* searchToggles(chart, participants, releaseOptions)
   const compare = (a: ChartTarget, b: ChartTarget, counted = participants) =>
     countParticipants(b, counted) - countParticipants(a, counted) || a.release.length - b.release.length
-  const switchedOn = yield* mapTask(switches, function* (set) {
+  const enabled = yield* mapTask(toggles, function* (set) {
     // Most switches are for other components, which the few templates of these kinds already show.
     const trial = yield* findNamedRelease(chart, participants, { ...releaseOptions, set, onlyKinds: kinds })
     const isBetter = countParticipants(trial, components) > 0 && compare(trial, withDefaultValues, components) < 0
     return isBetter ? yield* findNamedRelease(chart, participants, { ...releaseOptions, set }) : []
   })
-  const [best = withDefaultValues] = [withDefaultValues, ...switchedOn.flat()]
+  const [best = withDefaultValues] = [withDefaultValues, ...enabled.flat()]
     .filter(release => countParticipants(release, components) > 0)
     .sort(compare)
   return best
 }
 
 /** The participants that are named like components of the chart, and the values that may switch them on if it lacks one. */
-function* searchSwitches(
-  chart: InstallableChart,
-  participants: readonly Participant[],
-  releaseOptions: ReleaseOptions,
-) {
+function* searchToggles(chart: InstallableChart, participants: readonly Participant[], releaseOptions: ReleaseOptions) {
   const withDefaultValues = yield* findNamedRelease(chart, participants, releaseOptions)
   const components = participants.filter(participant => isNamedLikeComponent(participant, chart))
   const isNamedLikeRelease = withDefaultValues.release.includes(`${chart.chart.name}-`)
@@ -135,8 +131,8 @@ function* searchSwitches(
   const kinds = unexplained?.type === 'account' ? ACCOUNT_KINDS : WORKLOAD_KINDS
   const { release, namespace } = withDefaultValues
   const result = unexplained
-    ? yield* chart.findSwitches({ ...releaseOptions, release, namespace }, kinds)
-    : { switches: [], isCut: false }
+    ? yield* chart.findToggles({ ...releaseOptions, release, namespace }, kinds)
+    : { toggles: [], isCut: false }
   return { ...result, withDefaultValues, components, kinds }
 }
 
@@ -151,7 +147,7 @@ export function* listChartsWithCutSearch(
   releaseOptions: ReleaseOptions,
 ): Task<InstallableChart[]> {
   const candidates = charts.filter(chart => missing.some(participant => isNamedLikeComponent(participant, chart)))
-  const searches = yield* mapTask(candidates, chart => searchSwitches(chart, participants, releaseOptions))
+  const searches = yield* mapTask(candidates, chart => searchToggles(chart, participants, releaseOptions))
   return candidates.filter((_, i) => searches[i]?.isCut)
 }
 

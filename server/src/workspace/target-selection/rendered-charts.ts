@@ -9,7 +9,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
-import { isEntryPoint, isSwitchedOn, type Target } from '../target.ts'
+import { isEnabled, isEntryPoint, type Target } from '../target.ts'
 import type { ReadTest } from './conflicts.ts'
 import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from './contents.ts'
 import { findMatches, findMatchesInAnyNamespace } from './participants.ts'
@@ -46,7 +46,7 @@ export function* renderChartsFor(
 ): Task<ChartTarget[]> {
   const { charts, needed } = search
   if (charts.length === 0) return []
-  const built = search.built.filter(isSwitchedOn)
+  const built = search.built.filter(isEnabled)
   const participants = query.participants.map(participant => withKnownNamespace(participant, built))
   const isKnown = (participant: Participant) =>
     built.some(

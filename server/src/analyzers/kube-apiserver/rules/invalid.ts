@@ -13,7 +13,7 @@ export default defineRule<ServerContext>()({
     finds:
       'An audit flag that does not exist, or with a value that kube-apiserver rejects, and a word that is not a flag.',
     why: 'kube-apiserver does not start. On a control plane with one node, the cluster then has no API until the file on the node is corrected.',
-    ignores: 'Flags that are not about auditing, and values for a backend that is switched off: these are not read.',
+    ignores: 'Flags that are not about auditing, and values for a backend that is disabled: these are not read.',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: async'] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: batch'] }),
   },

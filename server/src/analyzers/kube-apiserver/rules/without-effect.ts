@@ -12,7 +12,7 @@ export default defineRule<ServerContext>()({
   severity: 'hint',
   docs: {
     finds: 'An audit flag that has no effect, because of another flag or because it is deprecated.',
-    why: 'kube-apiserver accepts it and does not use it: options of batches in another mode, options of a backend that is switched off, or the rotation of standard output.',
+    why: 'kube-apiserver accepts it and does not use it: options of batches in another mode, options of a backend that is disabled, or the rotation of standard output.',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-batch-max-size: "10"'] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS, WAIT_FLAG] }),
   },

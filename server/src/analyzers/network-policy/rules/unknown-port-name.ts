@@ -26,7 +26,7 @@ const unknownName = defineCheck<PolicyContext>()({
         known.filter(portName => portNameProblem(portName) === undefined),
       )
       const path = [...port.path, 'port']
-      // "https" next to "http" is not a typo, but a port that is switched off.
+      // "https" next to "http" is not a typo, but a port that is disabled.
       const isSpare = suggestion !== undefined && listed.has(suggestion)
       const fixes =
         suggestion === undefined || isSpare

@@ -52,7 +52,7 @@ export function findAccountChanges(
     changed.before.filter(({ name, hasToken }) => name !== '' && hasToken).map(use => [identityOf(use), use]),
   )
   const earlierWorkload = (use: AccountUse) => (use.type === 'Workload' ? earlierUses.get(identityOf(use)) : undefined)
-  const switched = changed.after.filter(use => {
+  const toggled = changed.after.filter(use => {
     const earlier = earlierWorkload(use)
     return earlier && currentHolderOf(earlier) !== holderOfAccount(use)
   })
@@ -67,7 +67,7 @@ export function findAccountChanges(
     replaceable,
     use => `${use.type} ${currentHolderOf(use)} ${use.hasToken} ${serializeImages(use)}`,
   )
-  const newUses = [...switched, ...further].map(
+  const newUses = [...toggled, ...further].map(
     (use): NewAccountUse => ({
       use,
       earlierAccount: earlierWorkload(use)?.account,

@@ -131,12 +131,12 @@ function changesOfAccountUse(newUse: NewAccountUse, comparison: Comparison): Ent
   const subject = { kind: use.type, name: use.name, namespace: use.namespace }
   const accounts = { before: earlierAccount ?? '', after: use.account }
   const entries =
-    earlierAccount === undefined ? gainsOfFurtherUse(newUse, comparison) : changesOfSwitch(newUse, accounts, comparison)
+    earlierAccount === undefined ? gainsOfFurtherUse(newUse, comparison) : changesOfToggle(newUse, accounts, comparison)
   return entries.map(entry => ({ ...entry, subject, accounts, owner: use.object }))
 }
 
 /** A workload with another account gains and loses what the two accounts differ in. */
-function changesOfSwitch({ use, suspect }: NewAccountUse, accounts: Versions<string>, comparison: Comparison): Entry[] {
+function changesOfToggle({ use, suspect }: NewAccountUse, accounts: Versions<string>, comparison: Comparison): Entry[] {
   const versions = mapVersions(version => {
     const name = holderOfAccount({ namespace: use.namespace, account: accounts[version] })
     return holderIn(version, comparison.renamedHolders.get(name) ?? name, comparison)

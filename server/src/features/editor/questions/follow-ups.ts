@@ -27,13 +27,13 @@ export interface TargetFollowUp {
  * A follow-up question for each value that would change the answer. A selected target of that chart keeps its
  * values and names.
  */
-export function suggestSwitches(
+export function suggestToggles(
   explanations: readonly Explanation[],
   snapshot: Snapshot,
   selected: ExplainOptions['target'],
 ): TargetFollowUp[] {
   return explanations
-    .flatMap(({ switches = [] }) => switches)
+    .flatMap(({ toggles = [] }) => toggles)
     .map(({ target, set }) => {
       const configured = snapshot.settings.targets?.find(({ name }) => name === target)
       const isSelected = typeof selected === 'object' && folderPath(selected.helm ?? '') === target

@@ -29,7 +29,7 @@ export function createCommentAnswerer(
   const { snapshot = createSnapshot([fileOfStream(uri, { documents: [document] })], options) } = options
   const asked = analyzers.filter(candidateAnalyzer => objects.some(({ analyzer }) => analyzer === candidateAnalyzer))
   const auditPolicies = objects.filter(({ analyzer }) => !analyzer.relations)
-  // The comments of a template are about its chart, with the template switched on.
+  // The comments of a template are about its chart, with the template enabled.
   const openFile = snapshot.project().charts.isOfChart(resolvePath(uri)) ? uri : undefined
   return function* (text) {
     const parsed = parseRequest(

@@ -39,8 +39,8 @@ export default defineCheck<PolicyContext>()({
 })
 
 /** Whether a chart leaves the rules of a policy to the user who switches it on. */
-const isLeftToChartUser = ({ side }: Denial, { isSwitchedOnForCheck, policy }: PolicyContext): boolean =>
-  isSwitchedOnForCheck && policy[side].length === 0
+const isLeftToChartUser = ({ side }: Denial, { isEnabledForCheck, policy }: PolicyContext): boolean =>
+  isEnabledForCheck && policy[side].length === 0
 
 const linkToSetting = ({ call: { from, service, setting } }: CausedCall): RelatedPath => ({
   object: setting.object,

@@ -3,17 +3,17 @@ import { runSync } from '../base/task.ts'
 import { resolvePath } from './kustomize/kustomization.ts'
 import type { Project } from './project.ts'
 import type { Snapshot } from './snapshot.ts'
-import { isSwitchedOn, type Target } from './target.ts'
+import { isEnabled, type Target } from './target.ts'
 
 /**
- * For `snapshot.memo`. Returns whether a file is switched off: a kustomization leaves it out or names it only in a comment, or
+ * For `snapshot.memo`. Returns whether a file is disabled: a kustomization leaves it out or names it only in a comment, or
  * it belongs to an unused component or application, and no other target applies it.
  */
-export function createSwitchedOffTest(snapshot: Snapshot): (uri: string) => boolean {
+export function createDisabledTest(snapshot: Snapshot): (uri: string) => boolean {
   const project = snapshot.project()
   const { built } = runSync(snapshot.targets())
   const readFiles = new Set(built.flatMap(({ files }) => [...files]))
-  const usedFiles = new Set(built.filter(isSwitchedOn).flatMap(target => listUsedFiles(target, project)))
+  const usedFiles = new Set(built.filter(isEnabled).flatMap(target => listUsedFiles(target, project)))
   return uri => {
     const path = resolvePath(uri)
     return readFiles.has(path) && !usedFiles.has(path) && !project.charts.isOfChart(path)

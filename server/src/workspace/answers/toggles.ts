@@ -1,7 +1,7 @@
-/** The policies, roles and bindings that are switched off: by the values of a chart, or because no kustomization takes them in. */
+/** The policies, roles and bindings that are disabled: by the values of a chart, or because no kustomization takes them in. */
 
 import { joinShortList } from '../../analyzers/quoting.ts'
-import type { ValuesSwitch } from '../../api/target.ts'
+import type { ValuesToggle } from '../../api/target.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -9,34 +9,34 @@ import { isChart } from '../charts/chart-target.ts'
 import { canPrintKind } from '../charts/template-kinds.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { isEntryPoint, isSwitchedOn } from '../target.ts'
+import { isEnabled, isEntryPoint } from '../target.ts'
 import { type ChosenCluster, joinTargets } from '../target-selection/chosen-cluster.ts'
 
-/** A cluster with one more thing switched on. */
-export interface Switch {
+/** A cluster with one more thing enabled. */
+export interface Toggle {
   /** "networkPolicy.enabled=true", "base/network-policy.yaml" */
   title: string
   cluster: ChosenCluster
   /** Only for a chart. */
-  values?: ValuesSwitch
+  values?: ValuesToggle
 }
 
-interface Switches {
-  switches: Switch[]
+interface Toggles {
+  toggles: Toggle[]
   /** All optional files at once, because a role and its binding can be in different ones. */
-  together: Switch | undefined
+  together: Toggle | undefined
   /** The number of those above the limit. */
   untried: number
 }
 
-/** Finds the optional parts and templates that are switched off, and that add objects of these kinds. */
-export function* findSwitchedOffParts(
+/** Finds the optional parts and templates that are disabled, and that add objects of these kinds. */
+export function* findDisabledParts(
   snapshot: Snapshot,
   { targets: asked, parts }: ChosenCluster,
   kinds: readonly string[],
-): Task<Switches> {
+): Task<Toggles> {
   const { built } = yield* snapshot.targets()
-  const components = built.filter(target => !isSwitchedOn(target) && !isEntryPoint(target))
+  const components = built.filter(target => !isEnabled(target) && !isEntryPoint(target))
   const targets = [...new Set([...asked, ...components])]
   const optional = new Set(
     targets.flatMap(({ resources }) =>
@@ -49,7 +49,7 @@ export function* findSwitchedOffParts(
     .filter(isChart)
     .flatMap(chart => chart.silent.map(template => ({ chart, template })))
     .filter(({ template }) => canPrintKind(template, kinds))
-  const switches: Switch[] = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
+  const toggles: Toggle[] = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
     title: snapshot.nameOf(part),
     cluster: joinTargets(snapshot, targets, [...parts, part]),
   }))
@@ -57,16 +57,16 @@ export function* findSwitchedOffParts(
     const changed = yield* chart.withTemplate(template)
     const title = changed?.set.join(' and ')
     if (!changed || title === undefined || changed.target.gaps.length > chart.gaps.length) continue
-    if (switches.some(known => known.title === title)) continue
+    if (toggles.some(known => known.title === title)) continue
     const others = targets.map(target => (target === chart ? changed.target : target))
     const values = { target: chart.path, set: changed.set }
-    switches.push({ title, cluster: joinTargets(snapshot, others, parts), values })
+    toggles.push({ title, cluster: joinTargets(snapshot, others, parts), values })
   }
   const over = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
   const title = joinShortList([...optional], 'and', snapshot.nameOf)
   const together =
     optional.size > 1 ? { title, cluster: joinTargets(snapshot, targets, [...parts, ...optional]) } : undefined
-  return { switches, together, untried: over(optional.size) + over(templates.length) }
+  return { toggles, together, untried: over(optional.size) + over(templates.length) }
 }
 
 /** Finds the chart values that add a rule, peer or port to these rendered policies. */
@@ -74,19 +74,19 @@ export function* findDisabledRules(
   snapshot: Snapshot,
   { targets, parts }: ChosenCluster,
   policies: readonly KubernetesObject[],
-): Task<Switch[]> {
+): Task<Toggle[]> {
   const paths = new Set(policies.map(({ uri }) => resolvePath(uri)))
-  const switches: Switch[] = []
+  const toggles: Toggle[] = []
   for (const chart of targets.filter(isChart)) {
     const templates = chart.chart.files.filter(({ path }) => paths.has(path))
-    const sets = templates.length > 0 ? (yield* chart.findItemSwitches(templates)).switches : []
+    const sets = templates.length > 0 ? (yield* chart.findItemToggles(templates)).toggles : []
     for (const set of sets.filter(({ length }) => length > 0).slice(0, INPUT_LIMITS.alternatives)) {
       const changed = yield* chart.withValues(set)
       if (changed.gaps.length > chart.gaps.length) continue
       const others = targets.map(target => (target === chart ? changed : target))
       const values = { target: chart.path, set }
-      switches.push({ title: set.join(' and '), cluster: joinTargets(snapshot, others, parts), values })
+      toggles.push({ title: set.join(' and '), cluster: joinTargets(snapshot, others, parts), values })
     }
   }
-  return switches
+  return toggles
 }

@@ -8,7 +8,7 @@ const policy = (port: number, name: string) =>
 const INVALID = policy(70000, 'bad')
 const APP = { 'app/kustomization.yaml': 'resources: [good.yaml]\n', 'app/good.yaml': policy(80, 'good') }
 
-const SWITCHED_OFF: Record<string, Files> = {
+const DISABLED: Record<string, Files> = {
   'a kustomization leaves out': { ...APP, 'app/bad.yaml': INVALID },
   'only a comment names': {
     ...APP,
@@ -25,7 +25,7 @@ const SWITCHED_OFF: Record<string, Files> = {
   'has a syntax error and is left out': { ...APP, 'app/bad.yaml': `${INVALID}status: [\n` },
 }
 
-test.for(Object.entries(SWITCHED_OFF))('An error is a warning in a file that %s', async ([, files]) => {
+test.for(Object.entries(DISABLED))('An error is a warning in a file that %s', async ([, files]) => {
   const { stdout, status } = await runWith(files, 'check')
   assert.match(stdout, /bad\.yaml:\d+:\d+: warning.*No target applies this file\./)
   assert.equal(status, 0)
