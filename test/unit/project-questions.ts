@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { Explanation, Holders, Problem, Reach, SourceText } from '../../server/src/index.ts'
-import { allowedPortsInWords } from '../../server/src/output/connections/words.ts'
+import { formatAllowedPorts } from '../../server/src/output/connections/words.ts'
 import { runIn } from './cli/in-process.ts'
 
 /** A question about a project (cases/projects/README.md). */
@@ -122,7 +122,7 @@ function assertReach({ reachedBy, reaches }: Question, found: Reach): void {
   const portsWith = (i: number): string => {
     const number = reachedBy ? found.matrix[i]?.[0] : found.matrix[0]?.[i]
     const verdict = found.verdicts[number ?? -1]
-    return verdict === undefined || verdict.allowed === 'none' ? 'no port' : allowedPortsInWords(verdict)
+    return verdict === undefined || verdict.allowed === 'none' ? 'no port' : formatAllowedPorts(verdict)
   }
   const own = found.ends[0]
   const workloads = found.ends.flatMap((end, i) =>

@@ -1,7 +1,7 @@
 /** The HTML of the edits below an answer. */
 
 import { formatFileLine, withPeriod } from '../../../server/src/api/answer-notes.ts'
-import { countInWords } from '../../../server/src/base/wording.ts'
+import { formatQuantity } from '../../../server/src/base/wording.ts'
 import type { AllowResult, EditedFile } from '../../../server/src/lsp/protocol.ts'
 import { shortestUniqueFileNames } from '../explain/file-names.ts'
 import { buttonHtml, escapeHtml, foldHtml, sentencePartHtml } from '../page/html.ts'
@@ -35,7 +35,7 @@ export const adviceHtml = (advice: readonly string[]): string =>
 function editHtml(edit: Edit, index: number): string {
   const [title = '', ...sideEffects] = edit.sentences
   const hunks = listHunks(edit)
-  const size = countInWords(hunks.flatMap(({ removed, added }) => [...removed, ...added]).length, 'line')
+  const size = formatQuantity(hunks.flatMap(({ removed, added }) => [...removed, ...added]).length, 'line')
   const summary = `<span class="label">${escapeHtml(title)}</span> <span class="description">· ${size}</span>`
   const body = [
     ...sideEffects.map(sentence => `<p class="side-effect">${escapeHtml(withPeriod(sentence))}</p>`),

@@ -1,4 +1,4 @@
-import { countInWords, listAnd } from '../../../server/src/base/wording.ts'
+import { formatQuantity, listAnd } from '../../../server/src/base/wording.ts'
 import type { CheckWorkspaceResult } from '../../../server/src/lsp/protocol.ts'
 
 export const hasProblems = ({ errors, warnings, informational }: CheckWorkspaceResult): boolean =>
@@ -11,16 +11,16 @@ export const summarizeCheck = (result: CheckWorkspaceResult): string =>
 function describeProblems({ files, errors, warnings, informational }: CheckWorkspaceResult): string {
   if (files === 0) return 'There are no files to check.'
   const counts = [
-    ...(errors > 0 ? [countInWords(errors, 'error')] : []),
-    ...(warnings > 0 ? [countInWords(warnings, 'warning')] : []),
-    ...(informational > 0 ? [countInWords(informational, 'informational problem')] : []),
+    ...(errors > 0 ? [formatQuantity(errors, 'error')] : []),
+    ...(warnings > 0 ? [formatQuantity(warnings, 'warning')] : []),
+    ...(informational > 0 ? [formatQuantity(informational, 'informational problem')] : []),
   ]
-  return `Checked ${countInWords(files, 'file')}: ${counts.length > 0 ? listAnd(counts) : 'no problems'}.`
+  return `Checked ${formatQuantity(files, 'file')}: ${counts.length > 0 ? listAnd(counts) : 'no problems'}.`
 }
 
 function describeOmissions({ unread, incomplete, hasTooManyFiles }: CheckWorkspaceResult): string[] {
   const sentences: string[] = []
-  if (unread.length > 0) sentences.push(`${countInWords(unread.length, 'file')} could not be read.`)
+  if (unread.length > 0) sentences.push(`${formatQuantity(unread.length, 'file')} could not be read.`)
   sentences.push(...describeIncomplete(incomplete))
   if (hasTooManyFiles) sentences.push('The workspace has too many files to check the others. Use "whichrule check".')
   return sentences
@@ -30,10 +30,10 @@ function describeOmissions({ unread, incomplete, hasTooManyFiles }: CheckWorkspa
 function describeIncomplete([first, ...others]: CheckWorkspaceResult['incomplete']): string[] {
   if (!first) return []
   const [cause, ...otherCauses] = first.gaps
-  const more = otherCauses.length > 0 ? `, and ${countInWords(otherCauses.length, 'more source')}` : ''
+  const more = otherCauses.length > 0 ? `, and ${formatQuantity(otherCauses.length, 'more source')}` : ''
   const sentence = `${first.name} was checked without ${cause}${more}.`
   if (others.length === 0) return [sentence]
-  return [sentence, `${countInWords(others.length, 'more target')} could only be checked in part.`]
+  return [sentence, `${formatQuantity(others.length, 'more target')} could only be checked in part.`]
 }
 
 /** One line for each file and each gap that was not checked; '' if there are none. */

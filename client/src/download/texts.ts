@@ -1,7 +1,7 @@
 import { DOWNLOAD_ADVICE } from '../../../server/src/api/answer-notes.ts'
 import type { AnswerProvenance } from '../../../server/src/api/target.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
-import { countInWords, cutList, listAnd } from '../../../server/src/base/wording.ts'
+import { cutList, formatQuantity, listAnd } from '../../../server/src/base/wording.ts'
 import type { DownloadResult, FailedDownload, MissingSource } from '../../../server/src/lsp/protocol.ts'
 
 /** The command and the text of the button on an answer that a download would complete. */
@@ -29,7 +29,7 @@ export const toSourceItems = (sources: readonly MissingSource[]) =>
 export function formatSourcesPrompt(sources: readonly MissingSource[]): string {
   const hosts = [...new Set(sources.map(({ host }) => host))].filter(host => host !== '').sort()
   if (hosts.length === 0) return 'Press Enter to download'
-  return `Press Enter to download from ${hosts.length > 2 ? countInWords(hosts.length, 'host') : listAnd(hosts)}`
+  return `Press Enter to download from ${hosts.length > 2 ? formatQuantity(hosts.length, 'host') : listAnd(hosts)}`
 }
 
 export const NOTHING_TO_DOWNLOAD = 'There is nothing to download.'
@@ -38,7 +38,7 @@ export const NOTHING_TO_DOWNLOAD = 'There is nothing to download.'
 export function summarizeDownload({ downloaded, failures }: DownloadResult, furtherCount: number): string {
   const sentences = summarizeFailures(failures)
   if (downloaded.length > 0) sentences.unshift(`Downloaded ${nameOrCount(downloaded)}.`)
-  if (furtherCount > 0) sentences.push(`The downloads name ${countInWords(furtherCount, 'more source')}.`)
+  if (furtherCount > 0) sentences.push(`The downloads name ${formatQuantity(furtherCount, 'more source')}.`)
   return sentences.join(' ') || NOTHING_TO_DOWNLOAD
 }
 
@@ -58,4 +58,4 @@ export const formatDownloadFailure = ({ address, reason }: FailedDownload): stri
   `Cannot download ${address}. ${reason}`
 
 const nameOrCount = (addresses: readonly string[]): string =>
-  addresses.length === 1 ? addresses.join() : countInWords(addresses.length, 'remote source')
+  addresses.length === 1 ? addresses.join() : formatQuantity(addresses.length, 'remote source')

@@ -1,4 +1,4 @@
-import { formatDependsOnLines, formatHolderName, sourceInWords } from '../../../server/src/api/answer-notes.ts'
+import { formatDependsOnLines, formatHolderName, formatSource } from '../../../server/src/api/answer-notes.ts'
 import type { Holders } from '../../../server/src/api/permissions.ts'
 import type { RequestProblem } from '../../../server/src/api/request.ts'
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
@@ -18,7 +18,7 @@ export async function previewHolders(server: Server, uri: string, request: strin
   const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument: { uri }, request })
   if (!told || 'problem' in told) return told ?? null
   const names = [...new Set(told.holders.map(formatHolderName))]
-  const who = names.length > 0 ? listFirstTexts(names, PREVIEW_LIMIT) : `no one, according to ${sourceInWords(told)}`
+  const who = names.length > 0 ? listFirstTexts(names, PREVIEW_LIMIT) : `no one, according to ${formatSource(told)}`
   const byOtherVerbs = new Set(told.byOtherVerbs?.map(holder => `${formatHolderName(holder)} with ${holder.verb}`))
   const parts = [who, ...shortenList([...byOtherVerbs], PREVIEW_LIMIT), ...formatDependsOnLines(told.dependsOn)]
   const verdict = truncate(parts.join(' · '), DISPLAY_LIMITS.permissionPreview)

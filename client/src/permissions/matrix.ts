@@ -1,4 +1,4 @@
-import { formatBindingVia, namespaceInWords, USUAL_VERBS } from '../../../server/src/api/answer-notes.ts'
+import { formatBindingVia, formatNamespace, USUAL_VERBS } from '../../../server/src/api/answer-notes.ts'
 import type { Action, Permission } from '../../../server/src/api/permissions.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
@@ -17,7 +17,7 @@ export function renderPermissionMatrix(permissions: readonly Permission[]): stri
   const entries = permissions.flatMap(permission => permission.actions.map(action => ({ ...action, permission })))
   const columns = COLUMNS.filter(column => entries.some(entry => columnOf(entry) === column))
   const parts = Array.from(
-    groupBy(entries, ({ permission }) => namespaceInWords(permission.namespace)),
+    groupBy(entries, ({ permission }) => formatNamespace(permission.namespace)),
     ([where, namespaceEntries]) => {
       const rows = [...groupBy(namespaceEntries, titleOf)].sort(
         ([a, x], [b, y]) => rankOf(x) - rankOf(y) || a.localeCompare(b),
@@ -53,7 +53,7 @@ function cellHtml(same: readonly Entry[]): string {
   const { requestTarget, danger, permission } = first
   const verb = first.verb === '*' ? 'all' : first.verb
   const label = [
-    `${first.verb === '*' ? 'every verb' : verb} on ${requestTarget} ${namespaceInWords(permission.namespace)}`,
+    `${first.verb === '*' ? 'every verb' : verb} on ${requestTarget} ${formatNamespace(permission.namespace)}`,
     ...(danger ? [`Dangerous: can ${danger}`] : []),
     ...new Set(
       same.map(

@@ -2,9 +2,9 @@ import {
   formatBindingVia,
   formatDependsOnLines,
   formatHolderAddress,
+  formatNamespace,
+  formatSource,
   formatTargetNotes,
-  namespaceInWords,
-  sourceInWords,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Holder, Holders, Permissions } from '../../../server/src/api/permissions.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
@@ -26,7 +26,7 @@ export function renderPermissionsPage(
     `<h1>${escapeHtml(title)}</h1>`,
     actions.length > 0
       ? renderPermissionMatrix(permissions)
-      : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in ${sourceInWords(notes)}.</p>`,
+      : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in ${formatSource(notes)}.</p>`,
     ...(dangers.length > 0 ? ['<h2>Dangerous</h2>'] : []),
     ...dangers.map(danger => `<p class="change">${DANGER} <span>Can ${escapeHtml(danger)}.</span></p>`),
     answerNotesHtml(
@@ -49,7 +49,7 @@ export function renderHoldersPage(
   const { holders, byOtherVerbs = [], ...notes } = holdersResult
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
-    holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${sourceInWords(notes)}.</p>`,
+    holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${formatSource(notes)}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
     answerNotesHtml(notesOf(notes), notes, canDownload),
     foldDefaults(notes.byDefault),
@@ -70,7 +70,7 @@ function holdersHtml(holders: readonly Holder[]): string {
 function grantHtml(holder: Holder): string {
   const where = [
     holder.verb,
-    namespaceInWords(holder.grantedIn),
+    formatNamespace(holder.grantedIn),
     holder.onlyIn && `(only in ${holder.onlyIn.join(' and ')})`,
   ]
   const rule = countRuleFromOne(holder.by)

@@ -27,7 +27,7 @@ export const countPermissions = ({
   verbs.length * (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
 
 /** "get and list on deployments and replicasets (apps) named web" */
-export function permissionsInWords(rule: GrantedRule): string {
+export function formatPermissions(rule: GrantedRule): string {
   const { verbs = [], apiGroups = [''], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   if (verbs.length === 0) return 'unknown permissions'
   return formatPermission({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }, COMPLETE)

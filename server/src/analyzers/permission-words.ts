@@ -21,7 +21,7 @@ export const WITHOUT_CORE_GROUP: PermissionStyle = { ...SHORTENED, namesCoreGrou
 
 /** For a change. A reviewer has to see each item, and reads many such lines, of which each has one API group. */
 export const COMPLETE: PermissionStyle = {
-  joinList: (texts, last, inWords = quoteIfNeeded) => (last === 'and' ? listAnd : listOr)(texts.map(inWords)),
+  joinList: (texts, last, formatted = quoteIfNeeded) => (last === 'and' ? listAnd : listOr)(texts.map(formatted)),
   namesCoreGroup: false,
 }
 
@@ -31,10 +31,10 @@ const USUAL_VERBS = 8
 export const formatPermission = (
   permission: PermissionTarget & { verbs: readonly string[] },
   style = SHORTENED,
-): string => `${grantedVerbsInWords(permission.verbs, style)} on ${permissionTargetInWords(permission, style)}`
+): string => `${formatGrantedVerbs(permission.verbs, style)} on ${formatPermissionTarget(permission, style)}`
 
 /** The verbs of a role, where "*" is a wildcard. In an audit policy it is not. */
-export function grantedVerbsInWords(verbs: readonly string[], style = SHORTENED): string {
+export function formatGrantedVerbs(verbs: readonly string[], style = SHORTENED): string {
   if (verbs.length === 0) return 'no verb'
   return verbs.includes('*') ? 'every verb' : joinVerbs(verbs, style)
 }
@@ -44,12 +44,12 @@ export const joinVerbs = (verbs: readonly string[], style = SHORTENED): string =
   (verbs.length <= USUAL_VERBS ? COMPLETE : style).joinList(verbs, 'and')
 
 /** "pods and pods/log (core)", "every resource of group apps", "/metrics" */
-export function permissionTargetInWords(permissionTarget: PermissionTarget, style = SHORTENED): string {
+export function formatPermissionTarget(permissionTarget: PermissionTarget, style = SHORTENED): string {
   const { resourceNames, nonResourceURLs } = permissionTarget
   if (nonResourceURLs.includes('*')) return 'every non-resource URL'
   if (nonResourceURLs.length > 0) return joinUrlPatterns(nonResourceURLs, style)
-  const names = resourceNames.length > 0 ? ` named ${style.joinList(resourceNames, 'or', nameInWords)}` : ''
-  return `${resourcesInWords(permissionTarget, style)}${names}`
+  const names = resourceNames.length > 0 ? ` named ${style.joinList(resourceNames, 'or', formatName)}` : ''
+  return `${formatResources(permissionTarget, style)}${names}`
 }
 
 /** "/healthz and any URL that starts with /metrics/" */
@@ -60,21 +60,21 @@ export function joinUrlPatterns(urls: readonly string[], { joinList } = SHORTENE
   return joinList([...paths, ...below], 'and', unquoted)
 }
 
-function resourcesInWords({ resources, apiGroups }: PermissionTarget, style: PermissionStyle): string {
+function formatResources({ resources, apiGroups }: PermissionTarget, style: PermissionStyle): string {
   if (resources.includes('*')) return `every resource of ${groupsInSentence(apiGroups)}`
-  const listed = resources.length === 0 ? 'no resource' : style.joinList(resources, 'and', resourceInWords)
+  const listed = resources.length === 0 ? 'no resource' : style.joinList(resources, 'and', formatResource)
   const isOnlyCore = apiGroups.length === 1 && apiGroups[0] === ''
-  return isOnlyCore && !style.namesCoreGroup ? listed : `${listed} (${groupsInWords(apiGroups)})`
+  return isOnlyCore && !style.namesCoreGroup ? listed : `${listed} (${formatGroups(apiGroups)})`
 }
 
-function resourceInWords(resource: string): string {
+function formatResource(resource: string): string {
   const isPattern = resource.startsWith('*/') && !resource.includes('*', 1)
   return isPattern ? `the subresource ${quoteIfNeeded(resource.slice(2))} of any resource` : quoteIfNeeded(resource)
 }
 
-const nameInWords = (name: string): string => (name === '' ? 'nothing' : quoteIfNeeded(name))
+const formatName = (name: string): string => (name === '' ? 'nothing' : quoteIfNeeded(name))
 
-function groupsInWords(groups: readonly string[]): string {
+function formatGroups(groups: readonly string[]): string {
   if (groups.includes('*')) return 'any group'
   if (groups.length === 0) return 'no group'
   return formatShortList(groups, group => (group === '' ? 'core' : quoteIfNeeded(group)))
@@ -83,6 +83,6 @@ function groupsInWords(groups: readonly string[]): string {
 function groupsInSentence(groups: readonly string[]): string {
   if (groups.includes('*')) return 'every group'
   const [group] = groups
-  if (group === undefined || groups.length > 1) return groupsInWords(groups)
+  if (group === undefined || groups.length > 1) return formatGroups(groups)
   return group === '' ? 'the core group' : `group ${quoteIfNeeded(group)}`
 }

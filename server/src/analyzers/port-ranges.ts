@@ -13,12 +13,12 @@ export function joinPortRanges(ports: readonly PortRange[]): PortRange[] {
 }
 
 /** "TCP 5432, UDP 53", "every UDP port", "every port" */
-export function portRangesInWords(ports: readonly PortRange[]): string {
-  const words = joinPortRanges(ports).map(rangeInWords)
+export function formatPortRanges(ports: readonly PortRange[]): string {
+  const words = joinPortRanges(ports).map(formatRange)
   return words.filter(word => word.startsWith('every')).length === 3 ? 'every port' : formatShortList(words, unquoted)
 }
 
-function rangeInWords({ protocol, first, last }: PortRange): string {
+function formatRange({ protocol, first, last }: PortRange): string {
   if (first === LOWEST && last === HIGHEST) return `every ${protocol} port`
   return `${protocol} ${first === last ? first : `${first}-${last}`}`
 }

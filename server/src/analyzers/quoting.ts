@@ -21,22 +21,26 @@ function shortened(text: string): string {
   return text.length > DISPLAY_LIMITS.valueLength ? `${start.slice(0, DISPLAY_LIMITS.valueLength - 1)}…` : start
 }
 
-type InWords = (text: string) => string
+type FormattedText = (text: string) => string
 
 /** "create, update and 5 more" */
-export function formatShortList(texts: readonly string[], inWords: InWords = quoteIfNeeded): string {
-  return listFirstNames(texts, inWords)
+export function formatShortList(texts: readonly string[], formatted: FormattedText = quoteIfNeeded): string {
+  return listFirstNames(texts, formatted)
 }
 
 /** "get, list and watch", "get, list and 5 more" */
-export function joinShortList(texts: readonly string[], last: 'and' | 'or', inWords: InWords = quoteIfNeeded): string {
-  if (texts.length > DISPLAY_LIMITS.names) return formatShortList(texts, inWords)
-  const words = texts.map(text => inWords(text))
+export function joinShortList(
+  texts: readonly string[],
+  last: 'and' | 'or',
+  formatted: FormattedText = quoteIfNeeded,
+): string {
+  if (texts.length > DISPLAY_LIMITS.names) return formatShortList(texts, formatted)
+  const words = texts.map(text => formatted(text))
   return last === 'and' ? listAnd(words) : listOr(words)
 }
 
 /** For words that need no quotes. */
-export const unquoted: InWords = text => text
+export const unquoted: FormattedText = text => text
 
 /** An API group in a list or trace. */
 export const formatApiGroup = (group: string): string => (group === '' ? '"" (core)' : quoteIfNeeded(group))

@@ -6,12 +6,12 @@ import { formatRequest } from '../request/format-request.ts'
 
 export const toRecording = ({ level, ruleIndex }: AuditOutcome): Recording => ({ level, rule: ruleIndex })
 
-export const recordedLevelInWords = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
-export const decidingRuleInWords = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
+export const formatRecordedLevel = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
+export const formatDecidingRule = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
 
-export function auditChangeInWords({ request, before, after, detail }: AuditChange): string {
+export function formatAuditChange({ request, before, after, detail }: AuditChange): string {
   const [was, is] = [before, after].map(
-    recording => `${recordedLevelInWords(recording)} (${decidingRuleInWords(recording)})`,
+    recording => `${formatRecordedLevel(recording)} (${formatDecidingRule(recording)})`,
   )
   return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
 }

@@ -6,7 +6,7 @@ export function formatFieldDocs(name: string, schema: Schema): string {
   const since = schema['x-since']
   const title = [
     `**${escapeMarkdown(name)}**`,
-    schemaTypeInWords(schema),
+    formatSchemaType(schema),
     since === undefined ? '' : `since Kubernetes ${since}`,
   ]
   return joinParagraphs(title.filter(Boolean).join(' · '), formatSchemaDescription(schema))
@@ -18,7 +18,7 @@ export function formatSchemaDescription(schema: Schema): string {
   return joinParagraphs(
     escapeMarkdown(schema.description),
     item && `Each: ${escapeMarkdown(item.description)}`,
-    valuesInWords(schema['x-values'] ?? item?.['x-values']),
+    formatValues(schema['x-values'] ?? item?.['x-values']),
   )
 }
 
@@ -26,7 +26,7 @@ export function formatSchemaDescription(schema: Schema): string {
 export const formatValueDocs = (value: string, meaning: string): string =>
   joinParagraphs(`**${escapeMarkdown(value)}**`, escapeMarkdown(meaning))
 
-const valuesInWords = (values: Schema['x-values']): string | undefined =>
+const formatValues = (values: Schema['x-values']): string | undefined =>
   values &&
   Object.entries(values)
     .map(([value, meaning]) => `- ${inlineCode(value)}: ${escapeMarkdown(meaning)}`)
@@ -41,7 +41,7 @@ const WORDS: Readonly<Record<SchemaType, [one: string, many: string]>> = {
 }
 
 /** "string", "list of strings", "whole number or string" */
-export function schemaTypeInWords({ type: [type, or], items }: Schema): string {
+export function formatSchemaType({ type: [type, or], items }: Schema): string {
   if (or === 'integer') return `${WORDS[or][0]} or ${WORDS[type][0]}`
   return type === 'array' && items ? `list of ${WORDS[items.type[0]][1]}` : WORDS[type][0]
 }

@@ -36,7 +36,7 @@ export function allHold(answers: readonly Truth[]): Truth {
 }
 
 /** "shop/web-0 has app=web and the template adds nothing that differs" */
-export const conditionsInWords = (conditions: readonly Condition[]): string =>
+export const formatConditions = (conditions: readonly Condition[]): string =>
   listAnd([...new Set(conditions.map(({ holds }) => holds()))])
 
 /** A template or patch may add, change or omit a part, or a part is unreadable. */

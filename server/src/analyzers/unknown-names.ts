@@ -43,7 +43,7 @@ export const listNameMistakeReasons = (names: readonly UnknownName[]): string[] 
   names.flatMap(({ title, isMistake }) => (isMistake ? `what is meant by ${title}` : []))
 
 /** "web is not in these files. Did you mean shop/prod-web?" */
-export function unknownNamesInWords(names: readonly UnknownName[], note = ''): string {
+export function formatUnknownNames(names: readonly UnknownName[], note = ''): string {
   const absent = `${listAnd(names.map(({ title }) => title))} ${names.length > 1 ? 'are' : 'is'} not in ${names[0]?.isStored ? 'the cluster' : 'these files'}`
   const suggestions = [...new Set(names.flatMap(({ suggestion }) => suggestion ?? []))]
   return `${absent}${note}${suggestions.length > 0 ? `. Did you mean ${listAnd(suggestions)}?` : ''}`
@@ -62,6 +62,6 @@ export function withUnknownNames(
   if (names.length === 0) return reason
   const suggested = names.flatMap(name => name.suggestion ?? [])
   const suggestion = suggested.length > 0 ? { names: listAnd(suggested), request: meantRequest } : undefined
-  if (names.some(({ isMistake }) => isMistake)) return { text: unknownNamesInWords(names), suggestion }
-  return { ...reason, suggestion, notes: [unknownNamesInWords(names, irrelevance), ...(reason.notes ?? [])] }
+  if (names.some(({ isMistake }) => isMistake)) return { text: formatUnknownNames(names), suggestion }
+  return { ...reason, suggestion, notes: [formatUnknownNames(names, irrelevance), ...(reason.notes ?? [])] }
 }

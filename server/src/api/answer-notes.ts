@@ -29,7 +29,7 @@ export const titleOfTarget = (name: string): string => (name === '.' ? 'the curr
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
 
 /** Where the objects of an answer are: "no permissions in these files". */
-export const sourceInWords = ({ context }: { context?: string | undefined }): string =>
+export const formatSource = ({ context }: { context?: string | undefined }): string =>
   context === undefined ? 'these files' : 'the cluster'
 
 /** For an answer about files as they are written. */
@@ -40,7 +40,7 @@ export const formatDependsOnLines = (dependsOn: readonly string[]): string[] =>
   dependsOn.map(reason => `Depends on ${reason}.`)
 
 /** Where a permission applies: "everywhere", "in shop". */
-export const namespaceInWords = (namespace: string | null): string =>
+export const formatNamespace = (namespace: string | null): string =>
   namespace === '' ? 'everywhere' : `in ${namespace ?? 'one namespace'}`
 
 /** The verbs that most resources have, and that a list of permissions spells out for "*". */

@@ -55,7 +55,7 @@ export function formatIndexRanges(indexes: readonly number[]): string {
 }
 
 /** "1 rule", "2 rules", "2 entries" */
-export function countInWords(count: number, noun: string): string {
+export function formatQuantity(count: number, noun: string): string {
   if (count === 1) return `1 ${noun}`
   return /[^aeiou]y$/.test(noun) ? `${count} ${noun.slice(0, -1)}ies` : `${count} ${noun}s`
 }
@@ -68,7 +68,7 @@ export const withoutPeriod = (sentence: string): string => sentence.replace(/\.$
 
 /** "5 more", "1 more rule". Every list that is shortened ends with these words. */
 export const formatMore = (count: number, noun?: string): string =>
-  noun === undefined ? `${count} more` : countInWords(count, `more ${noun}`)
+  noun === undefined ? `${count} more` : formatQuantity(count, `more ${noun}`)
 
 /** When a list is too long to read, and what is left of it. */
 export interface ListLimit {
@@ -108,15 +108,15 @@ export function shortenList(texts: readonly string[], limit: ListLimit): readonl
 export const appendMore = (listed: string, more: string | undefined): string =>
   more === undefined ? listed : `${listed} and ${more}`
 
-/** "a, b, c", or "a, b and 5 more". Only the texts that are shown are converted with `inWords`. */
-export function listFirstTexts(texts: readonly string[], limit: ListLimit, inWords = (text: string) => text): string {
+/** "a, b, c", or "a, b and 5 more". Only the texts that are shown are converted with `format`. */
+export function listFirstTexts(texts: readonly string[], limit: ListLimit, format = (text: string) => text): string {
   const { shown, more } = cutList(texts, limit)
-  return appendMore(shown.map(text => inWords(text)).join(', '), more)
+  return appendMore(shown.map(text => format(text)).join(', '), more)
 }
 
 /** `listFirstTexts` for the names in a sentence. */
-export const listFirstNames = (names: readonly string[], inWords?: (name: string) => string): string =>
-  listFirstTexts(names, NAMES_LIMIT, inWords)
+export const listFirstNames = (names: readonly string[], format?: (name: string) => string): string =>
+  listFirstTexts(names, NAMES_LIMIT, format)
 
 /** Shows template variables and placeholders in a text as an ellipsis: "app-{{name}}" becomes "app-…". */
 export const elideVariables = (text: string): string => text.replace(/\{\{.*?\}\}|\ue000/g, '…')

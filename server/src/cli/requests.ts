@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import type { ParsedRequest, Request } from '../api/request.ts'
-import { countInWords } from '../base/wording.ts'
+import { formatQuantity } from '../base/wording.ts'
 import { findAnsweringAnalyzers } from '../features/query/answers.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { describeSystemError, openRegularFile } from '../node/files/read-file.ts'
@@ -59,7 +59,7 @@ export async function* readDistinctRequests(
   }
   if (skipped === 0) return
   if (seen.size === 0) throw new CommandError(`${source} has no request. ${example.text}`)
-  terminal.err(`whichrule: skipped ${countInWords(skipped, 'line')} without a request. ${example.text}`)
+  terminal.err(`whichrule: skipped ${formatQuantity(skipped, 'line')} without a request. ${example.text}`)
 }
 
 function parseLogLine(text: string, context: RequestContext, hasErrors: boolean): ParsedRequest {

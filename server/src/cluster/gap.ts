@@ -162,7 +162,7 @@ export const failedTemplateOf = ({ cause }: Gap): string | undefined =>
   cause.type === 'failure' ? cause.template : undefined
 
 /** Where objects of these kinds were looked for: "is not in these files". */
-export function searchScopeInWords(
+export function formatSearchScope(
   cluster: { gaps: readonly Gap[]; isStored: boolean },
   kinds: readonly string[],
 ): string {

@@ -46,7 +46,7 @@ export function nearestGroup(written: string, resources: readonly string[] = [])
 }
 
 /** "the core group", or the group in quotes. */
-export const apiGroupInWords = (group: string): string => (group === '' ? 'the core group' : `group "${group}"`)
+export const formatApiGroupPhrase = (group: string): string => (group === '' ? 'the core group' : `group "${group}"`)
 
 /** What to write for the group: "apps", or "" with its meaning. */
 export const formatGroupValue = (group: string): string => (group === '' ? '"" (the core group)' : `"${group}"`)

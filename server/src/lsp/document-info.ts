@@ -18,7 +18,7 @@ export const createObjectInventory = (converter: Converter): PerDocument<ObjectW
   cachePerDocumentSettings(converter, ({ uri, streamDocument, fileContext, toClient }) =>
     supportedObjects(uri, streamDocument).map(({ object, analyzer: { id } }) => ({
       kind: id,
-      title: kindInWords(id),
+      title: formatKind(id),
       document: object.index,
       minors: listMinors(resolveVersionRange(fileContext.kubernetesVersion, object)),
       start: toClient(rangeOfPlace(object, { path: object.path, part: 'value' })).start,
@@ -29,7 +29,7 @@ export const createObjectInventory = (converter: Converter): PerDocument<ObjectW
  * Turns the id "audit-policy" into "Audit policy", and "csi-driver" into "CSI driver". kube-apiserver keeps its
  * spelling.
  */
-const kindInWords = (id: string): string =>
+const formatKind = (id: string): string =>
   id === 'kube-apiserver' ? id : id.replaceAll('-', ' ').replace(/^(?:rbac|csi)\b|^./, first => first.toUpperCase())
 
 /** Answers whichrule/document: the objects in a file, and the Kubernetes versions that apply to them. */

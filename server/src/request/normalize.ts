@@ -69,7 +69,7 @@ const isNameless = ({ verb, subresource, path }: Pick<RequestAttributes, 'verb' 
   (verb === 'create' || verb === 'deletecollection') && subresource === '' && path === ''
 
 /** Why resourceNames does not match a request without a name. */
-export const namelessRequestInWords = (request: RequestAttributes): string =>
+export const formatNamelessRequest = (request: RequestAttributes): string =>
   isNameless(request) ? `${request.verb} requests have no object name in their URL` : 'the request has no object name'
 
 /**

@@ -2,7 +2,7 @@
 
 import { listAnd, listOr } from '../base/wording.ts'
 import type { UnlistedKind } from '../cluster/gap.ts'
-import { type Gap, searchScopeInWords } from '../cluster/gap.ts'
+import { formatSearchScope, type Gap } from '../cluster/gap.ts'
 import type { StoredCluster } from './source-file.ts'
 
 /** The gap for objects of these kinds. With `outside`, those in that namespace are known. */
@@ -28,4 +28,4 @@ export function describeUnlisted(unlistedKinds: readonly UnlistedKind[]) {
 
 /** Where objects of this kind were looked for. Without a cluster, in the files. */
 export const describeSearchedPlace = (kind: string, cluster: StoredCluster | undefined): string =>
-  searchScopeInWords({ gaps: cluster?.gaps ?? [], isStored: cluster !== undefined }, [kind])
+  formatSearchScope({ gaps: cluster?.gaps ?? [], isStored: cluster !== undefined }, [kind])

@@ -5,7 +5,7 @@ import { acceptAuditPolicy, findAuditPolicy } from '../../../server/src/features
 import { coverage } from '../../../server/src/index.ts'
 import { countEvents } from '../../../server/src/node/audit-log/count-events.ts'
 import { createLogTally } from '../../../server/src/node/audit-log/tally.ts'
-import { logCoverageInWords } from '../../../server/src/node/audit-log/words.ts'
+import { formatLogCoverage } from '../../../server/src/node/audit-log/words.ts'
 import { mainRequest, parseRequest } from '../../../server/src/request/parse-request.ts'
 
 const policyOf = (...rules: object[]) => ({
@@ -172,7 +172,7 @@ it.each([
   ['RequestResponse', 'create pods -n shop', 'at least 1.0 kB.'],
   ['Request', 'get pods a -n shop', 'about 1.0 kB, which is 0.1% less.'],
 ])('The note says whether the size is a lower bound: %s for %s', (level, line, expected) => {
-  const [note] = logCoverageInWords(resultOf(policyOf({ level }), [[1000, line]])).notes
+  const [note] = formatLogCoverage(resultOf(policyOf({ level }), [[1000, line]])).notes
   assert.equal(note, `With this policy, the log would have ${expected}`)
 })
 

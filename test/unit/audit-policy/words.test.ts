@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { auditRuleInWords } from '../../../server/src/analyzers/audit-policy/editor/words.ts'
+import { formatAuditRule } from '../../../server/src/analyzers/audit-policy/editor/words.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { type RuleLiteral, ruleOf } from './policy-of.ts'
 
@@ -53,9 +53,9 @@ const cases: [words: string, rule: RuleLiteral][] = [
   ['every request, by a, b and 3 more', { users: ['a', 'b', 'c', 'd', 'e'] }],
   ['every request, by {{…}}, apart from what template values change', { users: [PLACEHOLDER] }],
 ]
-for (const [words, rule] of cases) test(words, () => assert.equal(auditRuleInWords(ruleOf(rule), 37), words))
+for (const [words, rule] of cases) test(words, () => assert.equal(formatAuditRule(ruleOf(rule), 37), words))
 
 test('before 1.36 the group "*" is a group of that name', () => {
   const words = 'every request for any resource of group * in any namespace'
-  assert.equal(auditRuleInWords(ruleOf({ resources: [{ group: '*' }] }), 35), words)
+  assert.equal(formatAuditRule(ruleOf({ resources: [{ group: '*' }] }), 35), words)
 })

@@ -24,11 +24,11 @@ function answerTo(line: string, explainer = explain): string {
   assert('requests' in parsed, `${line} is a request`)
   const [answer, ...others] = parsed.requests.flatMap(request => explainer(request))
   assert(answer?.kind === 'rbac' && others.length === 0)
-  return inWords(answer.outcome)
+  return format(answer.outcome)
 }
 
 /** Who decides: RBAC, then the webhook where it is called. */
-function inWords({ allowed, by = '', bucketPermission: bucket }: RbacOutcome): string {
+function format({ allowed, by = '', bucketPermission: bucket }: RbacOutcome): string {
   if (!allowed) return bucket?.rbac ? 'denied by the webhook' : 'denied by RBAC'
   const rule = `allowed by ${by.replace(/ rules\[(\d+)\]$/, (_, index: string) => ` rule ${Number(index) + 1}`)}`
   if (!bucket || bucket.webhook === 'not-called') return rule

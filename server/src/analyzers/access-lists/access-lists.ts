@@ -104,8 +104,8 @@ const WORDS: Record<ListKind, Record<string, string>> = {
 export const defineListCheck =
   <MessageId extends string>(definition: CheckDefinition<AccessLists, MessageId>) =>
   <Model>(kind: ListKind, listsOf: (model: Model, minor: Minor) => AccessLists): Check<Model> => {
-    const inWords = (template: string) => template.replaceAll(/\{(\w+)\}/g, (whole, word) => WORDS[kind][word] ?? whole)
-    const messageEntries = Object.entries<string>(definition.messages).map(([id, message]) => [id, inWords(message)])
+    const format = (template: string) => template.replaceAll(/\{(\w+)\}/g, (whole, word) => WORDS[kind][word] ?? whole)
+    const messageEntries = Object.entries<string>(definition.messages).map(([id, message]) => [id, format(message)])
     const messages = Object.fromEntries(messageEntries) as Record<MessageId, string>
     const check = defineCheck<AccessLists>()({ ...definition, messages })
     return (rule, _model, version, memo) => {

@@ -114,7 +114,7 @@ function reasonOf(decision: PolicyDecision): Reason {
   const cause = template ? 'template values' : 'unreadable text'
   if (open.length > 0) {
     const rules = `Rule${open.length > 1 ? 's' : ''} ${formatIndexRanges(open.map(({ index }) => index))}`
-    const otherwise = rule ? `rule ${rule.index + 1} matches, with ${levelInWords(rule)}` : 'no rule matches'
+    const otherwise = rule ? `rule ${rule.index + 1} matches, with ${formatLevel(rule)}` : 'no rule matches'
     return { text: `${rules} may match, depending on ${cause}`, notes: [`Otherwise ${otherwise}`, ...notes] }
   }
   if (policy.incomplete) notes.push(`${capitalize(cause)} can change the answer`)
@@ -129,13 +129,13 @@ function decided({ policy, rule, outcome }: PolicyDecision): string {
   if (rule === undefined) return 'No rule matches'
   const count = policy.rules.length
   const first = count === 1 ? 'The only rule matches' : `Rule ${rule.index + 1} is the first match`
-  if (outcome.level === 'None') return `${first}, and it has ${levelInWords(rule)}`
+  if (outcome.level === 'None') return `${first}, and it has ${formatLevel(rule)}`
   if ([...policy.omitStages, ...rule.omitStages].some(hasPlaceholder))
     return `${first}, and its stages depend on template values`
   return outcome.events?.length === 0 ? `${first}, but all stages of the request are omitted` : first
 }
 
-function levelInWords(rule: AuditRule): string {
+function formatLevel(rule: AuditRule): string {
   if (hasPlaceholder(rule.level)) return 'a level from the template'
   return rule.level === ''
     ? 'no level'

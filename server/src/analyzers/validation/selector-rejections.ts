@@ -14,9 +14,9 @@ const OPERATORS = Object.keys(OPERATOR_WORDS)
 
 /** The message for an error in a label selector. */
 export const selectorFinding = (error: SelectorError): Finding =>
-  rejectionFinding(error, `${REJECTS}: ${selectorErrorInWords(error)}`, selectorFixes(error))
+  rejectionFinding(error, `${REJECTS}: ${formatSelectorError(error)}`, selectorFixes(error))
 
-export function selectorErrorInWords(error: SelectorError): string {
+export function formatSelectorError(error: SelectorError): string {
   switch (error.fault) {
     case 'label-key':
     case 'label-value':

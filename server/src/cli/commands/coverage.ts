@@ -1,6 +1,6 @@
 import { formatShortList } from '../../analyzers/quoting.ts'
 import { acceptAuditPolicy, coverage as coverageOf, findAuditPolicy } from '../../features/query/coverage.ts'
-import { coverageLimitsInWords } from '../../features/query/coverage-rows.ts'
+import { formatCoverageLimits } from '../../features/query/coverage-rows.ts'
 import { buildAuditLogQuery, ENGINES } from '../../node/audit-log/sql.ts'
 import { readAuditLogs } from '../audit-log.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
@@ -69,7 +69,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     )
     return 1
   }
-  const note = coverageLimitsInWords(coverage)
+  const note = formatCoverageLimits(coverage)
   if (note) terminal.err(`whichrule: ${note}`)
   if (engine) {
     await terminal.out(buildAuditLogQuery(engine, accepted))

@@ -2,7 +2,7 @@ import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
-import { countInWords } from '../../base/wording.ts'
+import { formatQuantity } from '../../base/wording.ts'
 import { findMissingSources } from '../../features/query/missing-sources.ts'
 import { downloadCacheFolder } from '../../node/download/cache.ts'
 import {
@@ -111,7 +111,9 @@ async function printAddresses(options: DownloadOptions, terminal: Terminal): Pro
   await terminal.out(sources.map(lineOf).sort().join(''))
   if (sources.length === 0) terminal.err(NOTHING)
   else
-    terminal.err(`whichrule: ${countInWords(sources.length, 'source')} to download. Downloads can name further ones.`)
+    terminal.err(
+      `whichrule: ${formatQuantity(sources.length, 'source')} to download. Downloads can name further ones.`,
+    )
 }
 
 const lineOf = (source: RemoteSource): string => `${toPrintableLine(formatRemoteSource(source))}\n`
@@ -120,7 +122,7 @@ async function download(options: DownloadOptions, terminal: Terminal): Promise<v
   const { downloaded, failed } = await downloadWithProgress(options, terminal)
   reportFailures(failed, terminal)
   if (downloaded.length > 0)
-    terminal.err(`whichrule: downloaded ${countInWords(downloaded.length, 'source')} to ${options.folder}.`)
+    terminal.err(`whichrule: downloaded ${formatQuantity(downloaded.length, 'source')} to ${options.folder}.`)
   else if (failed.length === 0) terminal.err(NOTHING)
 }
 

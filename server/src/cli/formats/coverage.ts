@@ -1,8 +1,8 @@
-import { decidingRuleInWords, recordedLevelInWords } from '../../analyzers/recordings.ts'
+import { formatDecidingRule, formatRecordedLevel } from '../../analyzers/recordings.ts'
 import type { Coverage } from '../../api/coverage.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { groupCoverageRows } from '../../features/query/coverage-rows.ts'
-import { type LogWords, logCoverageInWords } from '../../node/audit-log/words.ts'
+import { formatLogCoverage, type LogWords } from '../../node/audit-log/words.ts'
 import { createColumn } from '../../output/columns.ts'
 import { createPaint, type Paint } from '../color.ts'
 import type { View } from '../report.ts'
@@ -17,13 +17,13 @@ export function formatCoverage(coverage: Coverage, format: (typeof COVERAGE_FORM
 function text(coverage: Coverage, paint: Paint): string {
   const { operations } = coverage
   const padTitle = createColumn(operations.map(({ title }) => title))
-  const padLevel = createColumn(operations.map(recordedLevelInWords), { minWidth: 15 })
-  const padRule = createColumn(operations.map(decidingRuleInWords), { minWidth: 8 })
+  const padLevel = createColumn(operations.map(formatRecordedLevel), { minWidth: 15 })
+  const padRule = createColumn(operations.map(formatDecidingRule), { minWidth: 8 })
   const groups = groupCoverageRows(coverage).map(([group, groupRows]) => {
     const rows = groupRows.map(row => {
-      const level = padLevel(recordedLevelInWords(row))
+      const level = padLevel(formatRecordedLevel(row))
       const shown = row.level === 'None' ? paint.result('no-match', level) : level
-      return `  ${padTitle(row.title)}  ${shown}  ${padRule(decidingRuleInWords(row))}  ${paint.dim(row.request)}`.trimEnd()
+      return `  ${padTitle(row.title)}  ${shown}  ${padRule(formatDecidingRule(row))}  ${paint.dim(row.request)}`.trimEnd()
     })
     return `${paint.bold(group)}\n${rows.join('\n')}\n`
   })
@@ -35,7 +35,7 @@ function markdown(coverage: Coverage): string {
     `| **${group}** | | | |`,
     ...groupRows.map(row => {
       const request = row.request === '' ? '' : `\`${row.request}\``
-      return `| ${row.title.replaceAll('|', '\\|')} | ${recordedLevelInWords(row)} | ${decidingRuleInWords(row)} | ${request} |`
+      return `| ${row.title.replaceAll('|', '\\|')} | ${formatRecordedLevel(row)} | ${formatDecidingRule(row)} | ${request} |`
     }),
   ])
   const table = ['| operation | logged | by | for example |', '| --- | --- | --- | --- |', ...rows, ''].join('\n')
@@ -44,7 +44,7 @@ function markdown(coverage: Coverage): string {
 
 function logAsText({ log }: Coverage, paint: Paint): string[] {
   if (!log) return []
-  const logWords = logCoverageInWords(log)
+  const logWords = formatLogCoverage(log)
   if (log.events === 0) return [`${paint.bold(logWords.title)}\n`, ...notesOn(logWords)]
   const rows = [{ share: 'share', size: 'size', events: 'events', what: 'rule', level: 'level' }, ...logWords.rows]
   const padShare = createColumn(
@@ -72,7 +72,7 @@ function logAsText({ log }: Coverage, paint: Paint): string[] {
 
 function logAsMarkdown({ log }: Coverage): string[] {
   if (!log) return []
-  const logWords = logCoverageInWords(log)
+  const logWords = formatLogCoverage(log)
   if (log.events === 0) return [`${logWords.title}\n`, ...notesOn(logWords)]
   const cells = logWords.rows.map(({ share, size, events, what, level }) => {
     const shown = level === '' ? `\`${toPrintableLine(what)}\`` : `**${what}** (${level})`

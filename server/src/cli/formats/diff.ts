@@ -5,7 +5,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { inlineCode } from '../../base/markdown.ts'
 import { toPrintableLine } from '../../base/printable.ts'
-import { countInWords, ITEMS_LIMIT, shortenList } from '../../base/wording.ts'
+import { formatQuantity, ITEMS_LIMIT, shortenList } from '../../base/wording.ts'
 import type { Line } from '../../output/diff/lines.ts'
 import { summarizeOptInEntries } from '../../output/diff/opt-in.ts'
 import { type Block, buildDiffSections, filterDiff, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
@@ -118,7 +118,7 @@ function shortenBody(rows: readonly Row[], total: number, room: number): Row[] {
   const end = rows.slice(0, room - 3).findLastIndex(({ isHeading }) => !isHeading) + 1
   const kept = [...rows.slice(0, end), ...(rows[end - 1]?.causeRows ?? [])]
   const hasMoreFailures = rows.slice(kept.length).some(({ isFailing }) => isFailing)
-  const leftOut = `Left out: ${countInWords(total - kept.length, 'line')}${hasMoreFailures ? ', with more changes that fail the check' : ''}.`
+  const leftOut = `Left out: ${formatQuantity(total - kept.length, 'line')}${hasMoreFailures ? ', with more changes that fail the check' : ''}.`
   return [...kept, EMPTY_ROW, { text: `${leftOut} --verbose and --format json show everything.` }]
 }
 

@@ -3,9 +3,9 @@ import {
   formatDependsOnLines,
   formatFileLine,
   formatHolderName,
+  formatNamespace,
+  formatSource,
   formatTargetLines,
-  namespaceInWords,
-  sourceInWords,
 } from '../../api/answer-notes.ts'
 import type { Holder, Holders, Permissions } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
@@ -27,14 +27,14 @@ export function formatPermissionsText(
   const paint = createPaint(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
   const rows = permissions.map(({ namespace, words, by, actions, ...place }) => ({
-    heading: [namespaceInWords(namespace), words],
+    heading: [formatNamespace(namespace), words],
     details: [formatBindingVia(place)],
     where: `${countRuleFromOne(by)}  ${formatLocation(place, nameObject)}`,
     dangers: [...new Set(actions.flatMap(({ danger }) => danger ?? []))],
   }))
   const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
   const none =
-    rows.length === 0 ? [`no ${certain}permissions in ${sourceInWords(notes)}`] : formatGrantTable(rows, paint)
+    rows.length === 0 ? [`no ${certain}permissions in ${formatSource(notes)}`] : formatGrantTable(rows, paint)
   return lines([...wrapLine(who).map(paint.bold), ...none, ...noteLines(notes, paint)])
 }
 
@@ -50,7 +50,7 @@ export function formatHoldersText(
     heading: [index === 0 ? formatHolderName(holder) : ''],
     details: [
       ...(holder.verb ? [holder.verb] : []),
-      ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(holder.grantedIn)] : []),
+      ...(asked.namespace === ANY_NAMESPACE ? [formatNamespace(holder.grantedIn)] : []),
       countRuleFromOne(holder.by),
       formatBindingVia(holder),
     ],
@@ -63,7 +63,7 @@ export function formatHoldersText(
   }
   return lines([
     paint.bold(toPrintableLine(grantTitle(asked))),
-    ...(holders.length === 0 ? [`no one, according to ${sourceInWords(notes)}`] : tableOf(holders)),
+    ...(holders.length === 0 ? [`no one, according to ${formatSource(notes)}`] : tableOf(holders)),
     ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...tableOf(byOtherVerbs)] : []),
     ...noteLines(notes, paint),
   ])

@@ -1,6 +1,6 @@
 /** An edit in words: what it grants, what else it opens, and what it leaves alone. */
 
-import { formatSubjectName, permissionsInWords } from '../../analyzers/granted-rule.ts'
+import { formatPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Remedy } from '../../analyzers/remedy.ts'
 import type { AllowEdit } from '../../api/allow.ts'
@@ -27,11 +27,11 @@ export function* describeEdit(verified: VerifiedEdit, { start, questions, option
   const otherCopies = [...new Set(copies.flat())]
   const toggles = new Set(denied.flatMap(({ copy }) => copy?.toggleTitle ?? []))
   const sentences = [
-    ...remediesInWords(remedies),
+    ...formatRemedies(remedies),
     ...Array.from(toggles, title => `This applies with ${title}`),
     ...sentenceAbout('It changes', yield* changedTargets(edit), 2),
     ...(addsAddressToTemplate(edit, start.snapshot) ? ['The address is then fixed for every user of the chart'] : []),
-    ...sentenceAbout('It also allows', effectsInWords(findUnstatedEffects(edit))),
+    ...sentenceAbout('It also allows', formatEffects(findUnstatedEffects(edit))),
     ...dangersIn(sideChanges)
       .filter(danger => !dangersIn(remedies).includes(danger))
       .map(warn),
@@ -67,17 +67,17 @@ const dangersIn = (causes: readonly { danger?: string | undefined }[]): string[]
 
 const warn = (danger: string): string => `Dangerous: can ${danger}`
 
-const remediesInWords = (remedies: readonly Remedy[]): string[] =>
+const formatRemedies = (remedies: readonly Remedy[]): string[] =>
   [...groupBy(remedies, ({ title }) => title)].flatMap(([title, alike]) => [title, ...dangersIn(alike).map(warn)])
 
-function effectsInWords({ permissions, connections }: Diff): string[] {
+function formatEffects({ permissions, connections }: Diff): string[] {
   const opened = connections.filter(({ after }) => after.length > 0)
   const gained = permissions.filter(({ change }) => change === 'gained')
-  return [...new Set([...gained.map(grantInWords), ...opened.map(({ from, to }) => `${from.name} -> ${to.name}`)])]
+  return [...new Set([...gained.map(formatGrant), ...opened.map(({ from, to }) => `${from.name} -> ${to.name}`)])]
 }
 
-const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>
-  `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${formatSubjectName(subject)}`
+const formatGrant = ({ rule, subject, buckets = [] }: PermissionChange): string =>
+  `${formatPermissions(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${formatSubjectName(subject)}`
 
 /** The names of the targets that are built from an edited file, such as the overlays of a base. */
 function* changedTargets({ snapshot, texts }: VerifiedEdit): Task<string[]> {

@@ -15,7 +15,7 @@ import type { OpenTarget } from '../../workspace/target-selection/open-target.ts
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { computeCoverage } from '../query/coverage.ts'
-import { coverageInWords } from '../query/coverage-rows.ts'
+import { formatCoveragePhrase } from '../query/coverage-rows.ts'
 import { filterPolicies, findDeployedObjectsAt } from './deployed-objects.ts'
 
 export interface LensPlace {
@@ -64,7 +64,7 @@ export function summarizePolicy(
     analyzer.id === 'audit-policy' && object.root.end - object.root.start <= DISPLAY_LIMITS.coverageLensLength
   const coverage = hasCoverage ? computeCoverage([object], options) : undefined
   const summary = coverage
-    ? coverageInWords(coverage)
+    ? formatCoveragePhrase(coverage)
     : analyzer.editing.summary(object, createCheckContext(options, analyzer, object))
   return summary && displayText(summary)
 }

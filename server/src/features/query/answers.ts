@@ -35,7 +35,7 @@ import {
   withRejection,
 } from './conditional-answers.ts'
 import { withEvidence, withoutVerdict } from './unfounded-answers.ts'
-import { answerInWords, formatVerdict } from './verdict.ts'
+import { formatAnswer, formatVerdict } from './verdict.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isBrief'> {
   /** The analyzers that answer. Default: all. */
@@ -155,7 +155,7 @@ function createQuestion(
   const resultOf = ([first]: ExplanationDraft[]) => readAllowedOutcome(first) ?? isAllowedByDefault
   return {
     ...common,
-    wordFor: ([first]) => (first ? answerInWords(first) : defaultWord),
+    wordFor: ([first]) => (first ? formatAnswer(first) : defaultWord),
     isSame: (a, b) => resultOf(a) === resultOf(b) && serializeAllowedPorts(a[0]) === serializeAllowedPorts(b[0]),
     weightOf: answers =>
       answers.length === 0 ? 0 : 1 + [isAllowedByDefault, 'depends', !isAllowedByDefault].indexOf(resultOf(answers)),

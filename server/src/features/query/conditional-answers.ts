@@ -12,7 +12,7 @@ import type { Condition } from '../../workspace/answers/compare.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import { isBindingObject } from '../../workspace/target-selection/participants.ts'
 import { atValue } from '../../yaml/path.ts'
-import { answerInWords, chooseVerdictWord } from './verdict.ts'
+import { chooseVerdictWord, formatAnswer } from './verdict.ts'
 
 export const readAllowedOutcome = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
   answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
@@ -37,7 +37,7 @@ export function withConditions(answer: ExplanationDraft, conditions: readonly Co
     const definite = answer.reason()
     return {
       ...definite,
-      ...(chooseVerdictWord(answer).word !== 'Depends' && { likely: answerInWords(answer) }),
+      ...(chooseVerdictWord(answer).word !== 'Depends' && { likely: formatAnswer(answer) }),
       conditions: [...conditions.flatMap(({ holdsIf }) => holdsIf ?? []), ...(definite.conditions ?? [])],
       gaps: conditions.flatMap(({ holdsIf, reason }) => (holdsIf === undefined ? reason : [])),
     }

@@ -24,7 +24,7 @@ export const groupCoverageRows = ({ operations, exceptions }: Coverage): [string
   )
 
 /** "Records 38 of 42 sensitive operations, and 2 more in part"; undefined if that depends on template values. */
-export function coverageInWords(coverage: Coverage): string | undefined {
+export function formatCoveragePhrase(coverage: Coverage): string | undefined {
   if (coverage.templatedRules) return undefined
   const { operations, exceptions } = coverage
   const requestsByOperation = [...groupBy([...operations, ...exceptions], ({ id }) => id).values()]
@@ -51,7 +51,7 @@ const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] 
   })
 
 /** What the answers leave out, if anything. */
-export function coverageLimitsInWords(coverage: Coverage): string | undefined {
+export function formatCoverageLimits(coverage: Coverage): string | undefined {
   const template = coverage.templatedRules && formatTemplateValues(coverage.templatedRules)
   const notes = [
     coverage.hasOtherPolicies && 'The file contains several audit policies. The answers are about the first.',

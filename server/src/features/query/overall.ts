@@ -24,7 +24,7 @@ export function summarizeCommand(answers: CommandAnswers, main = 0): Overall {
   const verdicts = answers.map(listRbacVerdicts)
   if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: main }
   const { deciding, failure, condition } = decideCommand(answers, main)
-  if (failure) return { deciding, text: failureInWords(failure, condition), ...(condition && { condition }) }
+  if (failure) return { deciding, text: formatFailure(failure, condition), ...(condition && { condition }) }
   const dispensable = verdicts.findIndex(words => words.some(word => word !== 'Allowed'))
   const request = answers[dispensable]?.request
   return request
@@ -33,7 +33,7 @@ export function summarizeCommand(answers: CommandAnswers, main = 0): Overall {
 }
 
 /** A check after authorization is about the object, whichever verb writes it. */
-function failureInWords({ verdict, check, request }: Failure, condition: string | undefined): string {
+function formatFailure({ verdict, check, request }: Failure, condition: string | undefined): string {
   const cause = check ? `${verdict} ${verdict === 'Denied' ? 'by' : 'on'} ${check}` : verdict
   const start = condition ? `Depends on whether ${condition}. If so, ${cause.toLowerCase()}` : cause
   const title = formatRequestTitle(check ? { ...request, verb: 'write', name: request.body?.name ?? '' } : request)

@@ -1,6 +1,6 @@
 import { isAuditLevelUncertain } from '../../analyzers/audit-caveats.ts'
 import type { ExplanationDraft, Reason } from '../../analyzers/explanation.ts'
-import { portRangesInWords } from '../../analyzers/port-ranges.ts'
+import { formatPortRanges } from '../../analyzers/port-ranges.ts'
 import { formatHeadline, withPeriod } from '../../api/answer-notes.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import { capitalize, listAnd } from '../../base/wording.ts'
@@ -22,12 +22,12 @@ export function chooseVerdictWord({
   if (outcome.allowed !== true) return { word: outcome.allowed === false ? 'Denied' : 'Depends' }
   return {
     word: 'Allowed',
-    ...(kind === 'network-policy' && outcome.ports && { extent: `on ${portRangesInWords(outcome.ports)}` }),
+    ...(kind === 'network-policy' && outcome.ports && { extent: `on ${formatPortRanges(outcome.ports)}` }),
   }
 }
 
 /** The answer inside a sentence: "allowed on TCP 80", "not mounted". */
-export function answerInWords(answer: ExplanationDraft): string {
+export function formatAnswer(answer: ExplanationDraft): string {
   const { word, extent } = chooseVerdictWord(answer)
   return [word.toLowerCase(), extent ?? []].flat().join(' ')
 }

@@ -1,7 +1,7 @@
 import type { CancellationToken } from 'vscode-languageserver'
 import { acceptAuditPolicy } from '../../features/query/coverage.ts'
 import { computeLogCoverage } from '../../node/audit-log/read-log.ts'
-import { logCoverageInWords } from '../../node/audit-log/words.ts'
+import { formatLogCoverage } from '../../node/audit-log/words.ts'
 import { readItemUris } from '../params.ts'
 import type { LogResult } from '../protocol.ts'
 import type { OpenText } from '../session.ts'
@@ -23,5 +23,5 @@ export async function handleAuditLog(
     isCanceled: () => token.isCancellationRequested,
     fail: problem => problems.push(problem),
   })
-  return { ...logCoverageInWords(log), problems }
+  return { ...formatLogCoverage(log), problems }
 }

@@ -1,6 +1,6 @@
-import { decidingRuleInWords, recordedLevelInWords } from '../../analyzers/recordings.ts'
+import { formatDecidingRule, formatRecordedLevel } from '../../analyzers/recordings.ts'
 import { computeCoverage } from '../../features/query/coverage.ts'
-import { coverageInWords, coverageLimitsInWords, groupCoverageRows } from '../../features/query/coverage-rows.ts'
+import { formatCoverageLimits, formatCoveragePhrase, groupCoverageRows } from '../../features/query/coverage-rows.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { supportedObjects } from '../../workspace/supported-objects.ts'
@@ -22,9 +22,9 @@ export function handleCoverage(text: OpenText): CoverageResult | null {
   const coverage = policy && computeCoverage(policies, { ...text.options, operations: text.scope.settings.operations })
   if (!coverage) return null
   const locateRule = createRuleLocator(text, policy)
-  const note = coverageLimitsInWords(coverage)
+  const note = formatCoverageLimits(coverage)
   return {
-    summary: coverageInWords(coverage),
+    summary: formatCoveragePhrase(coverage),
     groups: groupCoverageRows(coverage).map(([title, rows]) => ({ title, rows: toPageRows(rows, locateRule) })),
     ...(note !== undefined && { note }),
   }
@@ -54,10 +54,10 @@ function toPageRows(rows: GroupRows, locateRule: LocateRule): CoverageRow[] {
     return {
       title,
       request: row.request,
-      logged: recordedLevelInWords(row),
+      logged: formatRecordedLevel(row),
       isLogged: row.level !== 'None',
       requests: row.requests,
-      rule: { text: decidingRuleInWords(row), ...(row.rule >= 0 && { place: locateRule(row.rule) }) },
+      rule: { text: formatDecidingRule(row), ...(row.rule >= 0 && { place: locateRule(row.rule) }) },
     }
   })
 }

@@ -1,6 +1,6 @@
 import type { Reach, ReachAddresses, ReachWorkload } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { countInWords, listFirstNames } from '../../base/wording.ts'
+import { formatQuantity, listFirstNames } from '../../base/wording.ts'
 import { parseIp } from '../../kubernetes/ip.ts'
 import { type PeerConnection, type PeerMember, sortPeers } from '../../output/connections/overview/connections.ts'
 import { listPeerTitles } from '../../output/connections/overview/names.ts'
@@ -26,7 +26,7 @@ export function toReachOverview(reach: Reach): ReachOverview {
 }
 
 const describeMissingRows = (count: number): string =>
-  `This list leaves out ${countInWords(count, 'row')}. Focus on a namespace or a workload to see the rest.`
+  `This list leaves out ${formatQuantity(count, 'row')}. Focus on a namespace or a workload to see the rest.`
 
 function toRow(reach: Reach, { connections, ...row }: OverviewRow): ReachOverviewRow {
   // A workload and its own pods are a poor example for a row.

@@ -1,4 +1,4 @@
-import { decidingRuleInWords, recordedLevelInWords } from '../../analyzers/recordings.ts'
+import { formatDecidingRule, formatRecordedLevel } from '../../analyzers/recordings.ts'
 import type { LogCoverage, LogSuggestion, LogVolume } from '../../api/coverage.ts'
 import { formatIndexRanges } from '../../base/wording.ts'
 import { isLoggedSource } from './tally.ts'
@@ -28,7 +28,7 @@ export interface LogWords {
   suggestions?: { title: string; yaml: string }
 }
 
-export function logCoverageInWords(log: LogCoverage): LogWords {
+export function formatLogCoverage(log: LogCoverage): LogWords {
   const amounts = ({ events, bytes }: LogVolume) => ({
     share: percent(bytes, log.bytes),
     size: sizeOf(bytes),
@@ -39,8 +39,8 @@ export function logCoverageInWords(log: LogCoverage): LogWords {
     rows: log.rules.flatMap(row => [
       {
         ...amounts(row),
-        what: decidingRuleInWords(row),
-        level: row.isStageOmitted ? 'stage omitted' : recordedLevelInWords(row),
+        what: formatDecidingRule(row),
+        level: row.isStageOmitted ? 'stage omitted' : formatRecordedLevel(row),
       },
       ...row.sources
         .filter(({ bytes }) => bytes >= log.bytes * SMALLEST_SHARE)

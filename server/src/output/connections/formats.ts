@@ -11,7 +11,7 @@ import { reachListNotes } from './picture/notes.ts'
 import { buildReachPicture, type PictureNode } from './picture/picture.ts'
 import { mergeDeniedRows } from './short-lists.ts'
 import { renderReachSvg } from './svg/svg.ts'
-import { allowedPortsInWords, verdictReasonInWords } from './words.ts'
+import { formatAllowedPorts, formatVerdictReason } from './words.ts'
 
 /** Makes a line less prominent in a terminal. */
 type Dim = (line: string) => string
@@ -55,7 +55,7 @@ function formatWorkload(reach: Reach, nameObject?: NameObject): string[] {
 function partOf({ members, reaches, isReachedBy }: WorkloadConnections, nameObject?: NameObject): string {
   const padPorts = createColumn([...reaches, ...isReachedBy].map(({ ports }) => ports))
   const row = ({ allowed, ports, titles, reason }: EndpointGroup) =>
-    `    ${SIGN[allowed]} ${padPorts(ports)}  ${titlesInWords(titles)}  (${reason})`
+    `    ${SIGN[allowed]} ${padPorts(ports)}  ${formatTitles(titles)}  (${reason})`
   const section = (title: string, lists: readonly EndpointGroup[]) => [`  ${title}`, ...mergeDeniedRows(lists).map(row)]
   const head = members.map(({ title, uri, range }) => `${title}  ${nameObject?.(uri) ?? formatFileLine(uri, range)}`)
   return [...head, ...section('reaches', reaches), ...section('is reached by', isReachedBy), ''].join('\n')
@@ -63,7 +63,7 @@ function partOf({ members, reaches, isReachedBy }: WorkloadConnections, nameObje
 
 const SIGN: Readonly<Record<ReachVerdict['allowed'], string>> = { all: '✓', some: '✓', none: '✗', depends: '?' }
 
-const titlesInWords = (titles: readonly string[]): string =>
+const formatTitles = (titles: readonly string[]): string =>
   listFirstTexts(titles, { most: DISPLAY_LIMITS.items, kept: DISPLAY_LIMITS.items - 1 })
 
 /** A Mermaid flowchart of allowed connections, with ports and rules on the arrows. */
@@ -75,7 +75,7 @@ function mermaidOf(reach: Reach): string {
     'flowchart LR',
     ...nodes.map((node, i) => `  n${i}${nodeText(node)}`),
     ...edges.map(({ from, to, verdict }) => {
-      const label = [allowedPortsInWords(verdict), verdictReasonInWords(reach, verdict)].map(escaped).join('<br/>')
+      const label = [formatAllowedPorts(verdict), formatVerdictReason(reach, verdict)].map(escaped).join('<br/>')
       return `  n${from} -->|"${label}"| n${to}`
     }),
     '',

@@ -1,6 +1,6 @@
 import type { Reach, ReachVerdict, ReachWorkload } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
-import { allowedPortsInWords, type ReasonPart, verdictReasonParts } from './words.ts'
+import { formatAllowedPorts, type ReasonPart, verdictReasonParts } from './words.ts'
 
 /** Ends with the same result for the same reason. */
 export interface EndpointGroup {
@@ -97,7 +97,7 @@ function endpointGroup(reach: Reach, number: number, direction: 'from' | 'to'): 
   if (!verdict) return { allowed: 'none', ports: '', reason: '', parts: [] }
   const parts = verdictReasonParts(reach, verdict, direction === 'to' ? 'egress' : 'ingress')
   const reason = parts.map(({ text }) => text).join('')
-  return { allowed: verdict.allowed, ports: allowedPortsInWords(verdict), reason, parts }
+  return { allowed: verdict.allowed, ports: formatAllowedPorts(verdict), reason, parts }
 }
 
 const ORDER: readonly ReachVerdict['allowed'][] = ['all', 'some', 'depends', 'none']

@@ -5,7 +5,7 @@ import type { EndpointGroup, WorkloadConnections } from './lists.ts'
 import { buildDiagramNodes, type DiagramNode, verdictBetweenNodes, verdictWithinNode } from './picture/actors.ts'
 import { formatReachTitle, reachListNotes } from './picture/notes.ts'
 import { type ShortLists, shortenLists } from './short-lists.ts'
-import { allowedPortsInWords, verdictReasonInWords } from './words.ts'
+import { formatAllowedPorts, formatVerdictReason } from './words.ts'
 
 const NO_LISTS: ShortLists = { lists: [], notes: [] }
 
@@ -39,8 +39,8 @@ function matrixTable(reach: Reach, lines: readonly HeadingCell[]): string {
 }
 
 function fieldText(reach: Reach, { title, verdict }: CellLine): string {
-  const ports = title === undefined ? allowedPortsInWords(verdict) : `${title}: ${allowedPortsInWords(verdict)}`
-  return `${escapeMarkdown(ports)}<br>*${escapeMarkdown(verdictReasonInWords(reach, verdict))}*`
+  const ports = title === undefined ? formatAllowedPorts(verdict) : `${title}: ${formatAllowedPorts(verdict)}`
+  return `${escapeMarkdown(ports)}<br>*${escapeMarkdown(formatVerdictReason(reach, verdict))}*`
 }
 
 /** "Reaches" and "Is reached by" for one workload, or for several equivalent ones. */

@@ -1,10 +1,10 @@
-import { portRangesInWords } from '../../analyzers/port-ranges.ts'
+import { formatPortRanges } from '../../analyzers/port-ranges.ts'
 import type { Reach, ReachSide, ReachVerdict } from '../../api/reach.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { cutList, NAMES_LIMIT } from '../../base/wording.ts'
 
 /** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends", "at least TCP 443". */
-export function allowedPortsInWords({
+export function formatAllowedPorts({
   allowed,
   ports,
   certain,
@@ -15,9 +15,9 @@ export function allowedPortsInWords({
     case 'none':
       return 'no ports'
     case 'depends':
-      return certain ? `at least ${portRangesInWords(certain)}` : 'depends'
+      return certain ? `at least ${formatPortRanges(certain)}` : 'depends'
     case 'some':
-      return portRangesInWords(ports)
+      return formatPortRanges(ports)
   }
 }
 
@@ -45,7 +45,7 @@ export interface ReasonPart {
 }
 
 /** The reason for the verdict: "ingress rule 1 of db/from-shop", "not restricted", "denied at ingress by db/deny". */
-export const verdictReasonInWords = (reach: Reach, verdict: ReachVerdict): string =>
+export const formatVerdictReason = (reach: Reach, verdict: ReachVerdict): string =>
   verdictReasonParts(reach, verdict)
     .map(({ text }) => text)
     .join('')
@@ -63,7 +63,7 @@ export function verdictReasonParts(
   if (unread) return [{ text: `${unread.dependsOn}, which is not evaluated` }]
   const isEvery = egress.allowed === 'all' && ingress.allowed === 'all'
   const written: ReachVerdict = { ...verdict, allowed: ports.length === 0 ? 'none' : isEvery ? 'all' : 'some' }
-  const allows = ports.length === 0 ? '' : `${allowedPortsInWords(written)}, `
+  const allows = ports.length === 0 ? '' : `${formatAllowedPorts(written)}, `
   return [
     { text: `${open.join(' and ')}; ${hasOtherKinds(reach) ? '' : 'NetworkPolicies '}as written: ${allows}` },
     ...ruleReasonParts(reach, written, preferredSide),

@@ -1,5 +1,5 @@
 /** Changed connections in words. Pods that are new or newly isolated get a list of what is allowed. */
-import { invertPortRanges, portRangesInWords } from '../../analyzers/port-ranges.ts'
+import { formatPortRanges, invertPortRanges } from '../../analyzers/port-ranges.ts'
 import { quoteIfNeeded } from '../../analyzers/quoting.ts'
 import type { AllowedPeers, ConnectionChange, WorkloadChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
@@ -64,8 +64,8 @@ function brokenCallLines({ brokenCalls = [], dependsOn }: ConnectionChange): Dra
 function portsInShort(ports: readonly PortRange[]): string {
   const rest = invertPortRanges(ports)
   return rest.length > 0 && rest.length < ports.length
-    ? `every port but ${portRangesInWords(rest)}`
-    : portRangesInWords(ports)
+    ? `every port but ${formatPortRanges(rest)}`
+    : formatPortRanges(ports)
 }
 
 function workloadLines(entry: ConnectionChange, workload: WorkloadChange): DraftLine[] {

@@ -1,7 +1,7 @@
 /** The entries of a diff in words. */
-import { formatSubjectName, permissionsInWords } from '../../analyzers/granted-rule.ts'
+import { formatPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
 import { quoteIfNeeded } from '../../analyzers/quoting.ts'
-import { auditChangeInWords } from '../../analyzers/recordings.ts'
+import { formatAuditChange } from '../../analyzers/recordings.ts'
 import type { AuditChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import { listAnd } from '../../base/wording.ts'
 
@@ -59,17 +59,17 @@ export const sortDiffLines = (lines: readonly DraftLine[]): DraftLine[] =>
 function describePermission(entry: PermissionChange): Described {
   const { change, rule, buckets, keptFor } = entry
   const kept = keptFor ? `, except those named ${listAnd(keptFor.map(quoteIfNeeded))}` : ''
-  const text = `${permissionsInWords(rule)}${kept}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
+  const text = `${formatPermissions(rule)}${kept}${buckets ? `, ${formatBuckets(buckets)}` : ''}`
   return { entry, title: permissionTitle(entry), lines: [draftDiffLine(change === 'gained' ? '+' : '-', text, entry)] }
 }
 
 function permissionTitle({ subject, accounts, namespace }: PermissionChange): string {
   if (subject.kind === 'ClusterRole') return `Everyone with the role ${subject.name}`
-  const account = accounts ? accountsInWords(subject, accounts) : ''
+  const account = accounts ? formatAccounts(subject, accounts) : ''
   return `${subject.kind} ${formatSubjectName(subject)}${account}, in ${namespace || 'all namespaces'}`
 }
 
-function accountsInWords(
+function formatAccounts(
   { kind }: PermissionChange['subject'],
   { before, after }: { before: string; after: string },
 ): string {
@@ -78,14 +78,14 @@ function accountsInWords(
   return before === '' ? ` as ${account}` : ` as ${account} instead of ${quoteIfNeeded(before)}`
 }
 
-const bucketsInWords = (buckets: readonly string[]): string =>
+const formatBuckets = (buckets: readonly string[]): string =>
   buckets.length === 0
     ? 'only without a bucket'
     : `in the bucket${buckets.length > 1 ? 's' : ''} ${listAnd(buckets.map(quoteIfNeeded))}`
 
 function describeAudit(entry: AuditChange): Described {
   const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'
-  const line = draftDiffLine(sign, auditChangeInWords(entry), entry)
+  const line = draftDiffLine(sign, formatAuditChange(entry), entry)
   return { entry, title: 'Audit log', lines: [line] }
 }
 

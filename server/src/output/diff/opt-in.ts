@@ -1,6 +1,6 @@
 /** Summarizes the entries that only opt-in chart values enable. */
-import { permissionsInWords } from '../../analyzers/granted-rule.ts'
-import { portRangesInWords } from '../../analyzers/port-ranges.ts'
+import { formatPermissions } from '../../analyzers/granted-rule.ts'
+import { formatPortRanges } from '../../analyzers/port-ranges.ts'
 import type { ConnectionChange, Diff, DiffEntry } from '../../api/diff.ts'
 import { listAnd, PHRASES_LIMIT, shortenList } from '../../base/wording.ts'
 import { distinct } from './blocks.ts'
@@ -22,7 +22,7 @@ function listEffects({ permissions, connections, audit, drivers }: Diff): string
   const effects = [
     ...permissions
       .filter(({ change }) => change === 'gained')
-      .map(({ rule, danger }) => ({ text: permissionsInWords(rule), danger })),
+      .map(({ rule, danger }) => ({ text: formatPermissions(rule), danger })),
     ...connections.flatMap(entry => describeOpening(entry).map(text => ({ text, danger: entry.danger }))),
     ...audit.map(({ logs, danger }) => ({ text: AUDIT_EFFECTS[logs], danger })),
     ...drivers.map(({ driver, danger }) => ({ text: `a change of the mounts of ${driver}`, danger })),
@@ -42,5 +42,5 @@ const AUDIT_EFFECTS = {
 function describeOpening({ from, to, after, workload, isIncidental }: ConnectionChange): string[] {
   if (workload?.change === 'added') return [`the new workload ${from.name}`]
   if (isIncidental || after.length === 0) return []
-  return [`${from.name} to ${to.name} on ${portRangesInWords(after)}`]
+  return [`${from.name} to ${to.name} on ${formatPortRanges(after)}`]
 }

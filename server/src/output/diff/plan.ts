@@ -3,7 +3,7 @@ import { countPermissions, formatSubjectName } from '../../analyzers/granted-rul
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Diff, DiffEntry, DiffLocation, NotCompared, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { countInWords } from '../../base/wording.ts'
+import { formatQuantity } from '../../base/wording.ts'
 import { type Block, type DraftBlock, diffLocationKey, distinct, draftDiffBlocks, joinDiffBlocks } from './blocks.ts'
 import { draftConnectionBlocks } from './connections.ts'
 import { addGapNotesToBlocks } from './gaps.ts'
@@ -66,7 +66,7 @@ export const formatDownloadCommand = (baseline = 'git:HEAD'): string => `whichru
 
 /** "2 changes". Equal changes of several targets count once. */
 export const countNotCompared = (items: readonly NotCompared[]): string =>
-  countInWords(distinct(items.map(({ reason }) => reason)).length, 'change')
+  formatQuantity(distinct(items.map(({ reason }) => reason)).length, 'change')
 
 export const listDiffEntries = ({ permissions, connections, audit, drivers }: Diff): DiffEntry[] => [
   ...permissions,
@@ -103,7 +103,8 @@ export function formatDiffTotals(given: Diff, optInCount = 0): string {
     sum(permissions.filter(permission => permission.change === change)),
   )
   const subjects = distinct(permissions.map(({ subject }) => formatSubjectName(subject)))
-  const whose = subjects.length > 2 ? countInWords(subjects.length, 'subject') : formatShortList(subjects, unquoted)
+  const whose =
+    subjects.length > 2 ? formatQuantity(subjects.length, 'subject') : formatShortList(subjects, unquoted)
   const count = <T>(items: readonly T[], passes: (item: T) => unknown) => items.filter(passes).length
   const linesThatCount = (total: DraftLine['counts']) => count(connections, ({ counts }) => counts === total)
   const [isolated, deselected] = [linesThatCount('isolated'), linesThatCount('deselected')]
@@ -117,12 +118,12 @@ export function formatDiffTotals(given: Diff, optInCount = 0): string {
     signed('workload', linesThatCount('added'), linesThatCount('removed')),
     isolated > 0 && `${isolated} newly isolated`,
     deselected > 0 && `${deselected} no longer isolated`,
-    audit.length > 0 && `${countInWords(audit.length, 'change')} of the audit log`,
-    drivers.length > 0 && `${countInWords(drivers.length, 'change')} of mounts`,
+    audit.length > 0 && `${formatQuantity(audit.length, 'change')} of the audit log`,
+    drivers.length > 0 && `${formatQuantity(drivers.length, 'change')} of mounts`,
     dangerous > 0 && `${dangerous} dangerous`,
     maybeDangerous > 0 && `${maybeDangerous} may be dangerous`,
     [...permissions, ...connections, ...audit, ...drivers].some(({ dependsOn }) => dependsOn) && 'partly uncertain',
-    optInCount > 0 && countInWords(optInCount, 'opt-in feature'),
+    optInCount > 0 && formatQuantity(optInCount, 'opt-in feature'),
     given.notCompared.length > 0 && `${countNotCompared(given.notCompared)} not compared`,
   ]
   return parts.filter(Boolean).join(', ') || 'No change in permissions, connections, audit rules or mounts'

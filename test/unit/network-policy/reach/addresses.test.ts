@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { addressesInWords } from '../../../../server/src/analyzers/network-policy/reach/address-words.ts'
+import { formatAddresses } from '../../../../server/src/analyzers/network-policy/reach/address-words.ts'
 import { reach } from '../../../../server/src/index.ts'
 import { parseCidr } from '../../../../server/src/kubernetes/cidr.ts'
 import { formatIpRange, rangesOfCidr } from '../../../../server/src/kubernetes/ip-ranges.ts'
@@ -34,7 +34,7 @@ const WORDS: [words: string, of: ReturnType<typeof ranges>][] = [
 ]
 
 describe('addresses in words', () => {
-  for (const [words, of] of WORDS) it(words, () => assert.equal(addressesInWords(of), words))
+  for (const [words, of] of WORDS) it(words, () => assert.equal(formatAddresses(of), words))
 })
 
 const POD = '{ apiVersion: v1, kind: Pod, metadata: { name: a, namespace: shop } }'

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 import { reachListNotes } from '../../../../server/src/output/connections/picture/notes.ts'
 import { buildReachPicture } from '../../../../server/src/output/connections/picture/picture.ts'
-import { verdictReasonInWords } from '../../../../server/src/output/connections/words.ts'
+import { formatVerdictReason } from '../../../../server/src/output/connections/words.ts'
 import { admin, cilium, podsWith } from '../../allow/manifests.ts'
 
 const pod = (name: string): string =>
@@ -25,7 +25,7 @@ function answers(documents: string[]) {
     found,
     between: (from: string, to: string) => {
       const verdict = found.verdicts[found.matrix[at(from)]?.[at(to)] ?? -1]
-      return verdict && [verdict.allowed, verdictReasonInWords(found, verdict)]
+      return verdict && [verdict.allowed, formatVerdictReason(found, verdict)]
     },
   }
 }

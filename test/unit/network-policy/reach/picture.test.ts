@@ -7,7 +7,7 @@ import {
   type Picture,
   type PictureLimits,
 } from '../../../../server/src/output/connections/picture/picture.ts'
-import { allowedPortsInWords } from '../../../../server/src/output/connections/words.ts'
+import { formatAllowedPorts } from '../../../../server/src/output/connections/words.ts'
 
 const pod = (namespace: string, name: string, more = '') =>
   `{ apiVersion: v1, kind: Pod, metadata: { name: ${name}, namespace: ${namespace}, labels: { app: ${name} } }, spec: { ${more} } }`
@@ -23,7 +23,7 @@ const app = (name: string) => `{ podSelector: { matchLabels: { app: ${name} } } 
 
 const lines = ({ nodes, edges }: Picture): string[] =>
   edges
-    .map(({ from, to, verdict }) => `${nodes[from]?.title} -> ${nodes[to]?.title}: ${allowedPortsInWords(verdict)}`)
+    .map(({ from, to, verdict }) => `${nodes[from]?.title} -> ${nodes[to]?.title}: ${formatAllowedPorts(verdict)}`)
     .sort()
 
 const marks = ({ nodes }: Picture): Record<string, string[]> =>

@@ -1,5 +1,5 @@
 import { capitalize } from '../../../base/wording.ts'
-import { apiGroupInWords } from '../../../kubernetes/api-groups.ts'
+import { formatApiGroupPhrase } from '../../../kubernetes/api-groups.ts'
 import { findResourceFault } from '../../../kubernetes/resource-fault.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { atValue } from '../../../yaml/path.ts'
@@ -71,7 +71,7 @@ export const unknownResourceCheck = defineListCheck({
 
 /** "The core group has", "Group "apps" and group "batch" have" */
 function haveGroups({ groups }: ResourceList): string {
-  const names = joinShortList(groups, 'and', apiGroupInWords)
+  const names = joinShortList(groups, 'and', formatApiGroupPhrase)
   return `${capitalize(names)} ${groups.length > 1 ? 'have' : 'has'}`
 }
 

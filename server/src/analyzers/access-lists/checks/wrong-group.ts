@@ -1,5 +1,5 @@
 import { quotedAnd } from '../../../base/wording.ts'
-import { apiGroupInWords } from '../../../kubernetes/api-groups.ts'
+import { formatApiGroupPhrase } from '../../../kubernetes/api-groups.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineListCheck } from '../access-lists.ts'
 import { findFaultyResources, groupFaultsByList } from '../faulty-items.ts'
@@ -32,8 +32,8 @@ export const wrongGroupCheck = defineListCheck({
           item,
           suggestion: quotedAnd(suggestion),
           is: suggestion.length > 1 ? 'are' : 'is',
-          right: apiGroupInWords(fault.group),
-          group: list.groups.map(apiGroupInWords).join(' or '),
+          right: formatApiGroupPhrase(fault.group),
+          group: list.groups.map(formatApiGroupPhrase).join(' or '),
         }
         const message = isWhole ? 'all' : item !== fault.suggestion ? 'word' : list.isGroupGiven ? 'item' : 'missing'
         const at = atValue(isWhole ? list.groupPath(0) : [...list.path, 'resources', index])

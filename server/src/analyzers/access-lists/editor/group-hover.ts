@@ -16,20 +16,20 @@ import type { ListForm } from '../access-lists.ts'
 /** The resources of an API group in a version. */
 export function apiGroupHover(group: string, version: Minor, form: ListForm): string {
   const title = group === '' ? `${inlineCode('""')} · the core group (/api/v1)` : `${inlineCode(group)} · API group`
-  return joinParagraphs(title, contentsInWords(group, version, form))
+  return joinParagraphs(title, formatContents(group, version, form))
 }
 
-function contentsInWords(group: string, version: Minor, { anyGroupSince }: ListForm): string {
+function formatContents(group: string, version: Minor, { anyGroupSince }: ListForm): string {
   if (group === '*') {
     const since = anyGroupSince > 0 ? ` Kubernetes versions before ${formatMinor(anyGroupSince)} reject it.` : ''
     return `All API groups, including those of custom resources.${since}`
   }
   const gone = groupRemovedIn(group)
   if (gone !== undefined && gone <= version) {
-    return `This group was removed in Kubernetes ${formatMinor(gone)}.${movedInWords(group)}`
+    return `This group was removed in Kubernetes ${formatMinor(gone)}.${formatMoved(group)}`
   }
   const first = group === '' ? 'Only this group: `""` does not mean all groups. ' : ''
-  if (isBuiltInGroup(group) || isExtraGroup(group)) return `${first}${resourcesInWords(group, version)}`
+  if (isBuiltInGroup(group) || isExtraGroup(group)) return `${first}${formatResources(group, version)}`
   if (isOpenGroup(group)) return 'Its resources are created dynamically.'
   const what = describeRequestlessGroup(group)
   if (what !== undefined) return `There are no requests for this group: ${escapeMarkdown(what)}.`
@@ -57,7 +57,7 @@ export function apiGroupSuggestion(
   }
 }
 
-function resourcesInWords(group: string, version: Minor): string {
+function formatResources(group: string, version: Minor): string {
   const names = resourcesInGroup(group)
     .filter(resource => isServedAt(resource, version))
     .map(({ resource }) => inlineCode(resource))
@@ -65,7 +65,7 @@ function resourcesInWords(group: string, version: Minor): string {
   return `Resources: ${listFirstTexts(names, ITEMS_LIMIT)}.`
 }
 
-function movedInWords(group: string): string {
+function formatMoved(group: string): string {
   const groups = new Set(resourcesInGroup(group).flatMap(({ movedTo }) => (movedTo ? [movedTo.group] : [])))
   const names = [...groups].map(group => (group === '' ? 'the core group' : inlineCode(group)))
   return groups.size === 0 ? '' : ` Its resources are now in ${listAnd(names)}.`

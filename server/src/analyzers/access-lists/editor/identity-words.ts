@@ -15,7 +15,7 @@ const BOOTSTRAP = 'system:bootstrap:'
 const ACCOUNTS = 'system:serviceaccounts:'
 
 /** Describes a user that Kubernetes defines; undefined for any other user. */
-export function wellKnownUserInWords(name: string): string | undefined {
+export function formatWellKnownUser(name: string): string | undefined {
   const known = findWellKnownUser(name)
   if (known) return wellKnown(known)
   const account = parseServiceAccountUser(name)
@@ -28,7 +28,7 @@ export function wellKnownUserInWords(name: string): string | undefined {
 }
 
 /** Describes the members of a group that Kubernetes defines. */
-export function groupMembersInWords(name: string): string | undefined {
+export function formatGroupMembers(name: string): string | undefined {
   const known = findWellKnownGroup(name)
   if (known) return wellKnown(known)
   return isNamed(name, ACCOUNTS)

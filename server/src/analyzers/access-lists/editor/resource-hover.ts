@@ -16,10 +16,10 @@ import { apiGroupInMarkdown } from './group-hover.ts'
 /** What an item of `resources` matches in these groups. */
 export function resourceHover(text: string, groups: readonly string[], form: ListForm, version: Minor): string {
   const [name = '', subresource] = text.split('/')
-  const owners = groupsInWords(groups)
+  const owners = formatGroups(groups)
   if (text === '*')
     return joinParagraphs(`${inlineCode('*')} · pattern`, `All resources and subresources of ${owners}.`)
-  if (!form.live.test(text)) return deadInWords(text, name, form)
+  if (!form.live.test(text)) return formatDead(text, name, form)
   if (name === '*') {
     const what = `The subresource ${inlineCode(subresource ?? '')} of every resource of ${owners}, but not the resources themselves.`
     return joinParagraphs(`${inlineCode(text)} · pattern`, what)
@@ -27,9 +27,9 @@ export function resourceHover(text: string, groups: readonly string[], form: Lis
   const [resource] = groups.flatMap(group =>
     group === '*' ? servedResourcesNamed(name, version) : (findResourceInGroup(group, name) ?? []),
   )
-  if (!resource) return joinParagraphs(`${inlineCode(text)} · resource`, unknownInWords(text, name, groups, version))
-  if (subresource === undefined) return resourceInWords(resource, form, version)
-  if (subresource !== '*') return subresourceInWords(resource, subresource, form, version)
+  if (!resource) return joinParagraphs(`${inlineCode(text)} · resource`, formatUnknown(text, name, groups, version))
+  if (subresource === undefined) return formatResource(resource, form, version)
+  if (subresource !== '*') return formatSubresource(resource, subresource, form, version)
   const subresourceList = listServedSubresources(resource, version).join(', ') || 'it has none'
   return joinParagraphs(
     `${inlineCode(text)} · pattern`,
@@ -37,13 +37,13 @@ export function resourceHover(text: string, groups: readonly string[], form: Lis
   )
 }
 
-const groupsInWords = (groups: readonly string[]): string =>
+const formatGroups = (groups: readonly string[]): string =>
   groups.includes('*') ? 'any group' : listAnd(groups.map(apiGroupInMarkdown)) || 'no group'
 
 /** Whether "pods/*" is a pattern. */
 const hasWholeResource = ({ live }: ListForm): boolean => live.test('pods/*')
 
-function deadInWords(text: string, name: string, form: ListForm): string {
+function formatDead(text: string, name: string, form: ListForm): string {
   if (!text.includes('*')) return joinParagraphs(`${inlineCode(text)} · resource`, 'Matches no request.')
   const places = hasWholeResource(form)
     ? 'alone, before a subresource (`*/scale`) or after a resource (`pods/*`).'
@@ -54,7 +54,7 @@ function deadInWords(text: string, name: string, form: ListForm): string {
   )
 }
 
-function resourceInWords(resource: ApiResource, form: ListForm, version: Minor): string {
+function formatResource(resource: ApiResource, form: ListForm, version: Minor): string {
   const { kind, namespaced, verbs, group } = resource
   const owner = group === '' ? 'core group' : group
   const subresources = listServedSubresources(resource, version)
@@ -66,25 +66,25 @@ function resourceInWords(resource: ApiResource, form: ListForm, version: Minor):
     subresources.length > 0
       ? `Does not include its ${noun} ${subresources.join(', ')}. List ${pronoun}${wildcardHint}.`
       : undefined,
-    alsoInWords(resource),
-    timesInWords(resource, version),
+    formatAlso(resource),
+    formatTimes(resource, version),
   )
 }
 
-function subresourceInWords(resource: ApiResource, name: string, form: ListForm, version: Minor): string {
+function formatSubresource(resource: ApiResource, name: string, form: ListForm, version: Minor): string {
   const full = `${resource.resource}/${name}`
   const subresource = resource.subresources.get(name)
   const title = `${inlineCode(full)} · subresource of ${resource.resource}`
-  if (!subresource) return joinParagraphs(title, virtualInWords(resource.group, full) ?? 'Not a known subresource.')
+  if (!subresource) return joinParagraphs(title, formatVirtual(resource.group, full) ?? 'Not a known subresource.')
   return joinParagraphs(
     title,
     `Verbs: ${subresource.verbs.join(', ')}. Does not include ${inlineCode(resource.resource)} itself.`,
-    streamInWords(subresource, form),
-    timesInWords(subresource, version),
+    formatStream(subresource, form),
+    formatTimes(subresource, version),
   )
 }
 
-function streamInWords({ connect, name }: Subresource, { grants }: ListForm): string | undefined {
+function formatStream({ connect, name }: Subresource, { grants }: ListForm): string | undefined {
   if (!grants)
     return connect || name === 'log' ? 'Requests are long-running streams, whose data is never logged.' : undefined
   return connect
@@ -99,7 +99,7 @@ const listServedSubresources = ({ resource, subresources }: ApiResource, version
     .map(({ name }) => inlineCode(`${resource}/${name}`))
 
 /** Some objects are served in two groups, and a request is for only one of them. */
-function alsoInWords({ alsoIn }: ApiResource): string | undefined {
+function formatAlso({ alsoIn }: ApiResource): string | undefined {
   if (alsoIn.length === 0) return undefined
   const others = alsoIn.map(({ group, resource }) => `${inlineCode(resource)} of ${apiGroupInMarkdown(group)}`)
   return `Does not include ${others.join(' and ')}, where the same objects are also served.`
@@ -107,7 +107,7 @@ function alsoInWords({ alsoIn }: ApiResource): string | undefined {
 
 type Times = Pick<ApiResource, 'introduced' | 'removed'> & Partial<Pick<ApiResource, 'movedTo' | 'replacedBy'>>
 
-function timesInWords({ introduced, removed, movedTo, replacedBy }: Times, version: Minor): string | undefined {
+function formatTimes({ introduced, removed, movedTo, replacedBy }: Times, version: Minor): string | undefined {
   const since = introduced > 0 ? `Served since Kubernetes ${formatMinor(introduced)}` : ''
   const until =
     removed === undefined ? '' : `${removed <= version ? 'removed in' : 'will be removed in'} ${formatMinor(removed)}`
@@ -117,7 +117,7 @@ function timesInWords({ introduced, removed, movedTo, replacedBy }: Times, versi
   return [served && `${capitalize(served)}.`, now, instead].filter(Boolean).join(' ')
 }
 
-function virtualInWords(group: string, name: string): string | undefined {
+function formatVirtual(group: string, name: string): string | undefined {
   const definition = findVirtualResource(group, name)
   return (
     definition &&
@@ -126,15 +126,15 @@ function virtualInWords(group: string, name: string): string | undefined {
 }
 
 /** Custom resources can have any name, but all resources of Kubernetes' own groups are known. */
-function unknownInWords(text: string, name: string, groups: readonly string[], version: Minor): string {
+function formatUnknown(text: string, name: string, groups: readonly string[], version: Minor): string {
   if (groups.some(hasPlaceholder)) return 'Its group is filled in by a template.'
   for (const group of groups) {
-    const virtual = virtualInWords(group, text)
+    const virtual = formatVirtual(group, text)
     if (virtual !== undefined) return virtual
   }
   const elsewhere = servedResourcesNamed(name, version).map(({ group }) => apiGroupInMarkdown(group))
   return elsewhere.length > 0
-    ? `Not in ${groupsInWords(groups)}. It is in ${listAnd(elsewhere)}.`
+    ? `Not in ${formatGroups(groups)}. It is in ${listAnd(elsewhere)}.`
     : 'Compared literally with the lowercase plural in the request URL.'
 }
 

@@ -6,15 +6,15 @@ import type { ValueSuggestion } from '../../editing.ts'
 
 /** What an entry in nonResourceURLs matches, and what kube-apiserver serves there. */
 export function urlHover(url: string, version: Minor): string {
-  return joinParagraphs(`${inlineCode(url)} · ${formInWords(url)}`, matchedInWords(url), servedInWords(url, version))
+  return joinParagraphs(`${inlineCode(url)} · ${formatForm(url)}`, formatMatched(url), formatServed(url, version))
 }
 
-function formInWords(url: string): string {
+function formatForm(url: string): string {
   if (url === '*') return 'any URL'
   return urlPatternPrefix(url) === undefined ? 'URL path' : 'URL path prefix'
 }
 
-function matchedInWords(url: string): string {
+function formatMatched(url: string): string {
   const reach = computeUrlReach(url)
   if (reach.kind === 'resources') {
     return 'This is the path of a resource request, which is matched by `resources`, not by URL.'
@@ -35,7 +35,7 @@ const beyondSegment = (prefix: string): string =>
     ? ''
     : `, including ${inlineCode(`${prefix}/x`)} and ${inlineCode(`${prefix}x`)}`
 
-function servedInWords(url: string, version: Minor): string | undefined {
+function formatServed(url: string, version: Minor): string | undefined {
   const served = nonResourceURLs.filter(known => isServed(known, version))
   if (urlPatternPrefix(url) === undefined) {
     const exact = served.find(({ path }) => path === url)

@@ -75,9 +75,9 @@ export function verbHover(verb: string, requests: RequestKind, specialMeaning?: 
   const [ofResources, ofUrls] = wordsFor(verb, requests)
   return joinParagraphs(
     `${inlineCode(verb)} · verb`,
-    ofResources && verbInWords(ofResources, requests === 'both' ? 'For resources: ' : ''),
-    ofUrls && verbInWords(ofUrls, requests === 'both' ? 'For other URLs: ' : ''),
-    ofResources || ofUrls ? undefined : (specialMeaning ?? unknownInWords(verb, requests)),
+    ofResources && formatVerb(ofResources, requests === 'both' ? 'For resources: ' : ''),
+    ofUrls && formatVerb(ofUrls, requests === 'both' ? 'For other URLs: ' : ''),
+    ofResources || ofUrls ? undefined : (specialMeaning ?? formatUnknown(verb, requests)),
   )
 }
 
@@ -91,10 +91,10 @@ const wordsFor = (verb: string, requests: RequestKind): (VerbWords | undefined)[
   requests === 'resource' || !Object.hasOwn(URL_VERBS, verb) ? undefined : URL_VERBS[verb],
 ]
 
-const verbInWords = ({ http, what, kubectl }: VerbWords, scope: string): string =>
+const formatVerb = ({ http, what, kubectl }: VerbWords, scope: string): string =>
   `${scope}HTTP ${escapeMarkdown(http)}. ${escapeMarkdown(what)}${kubectl ? ` kubectl: ${escapeMarkdown(kubectl)}.` : ''}`
 
-function unknownInWords(verb: string, requests: RequestKind): string {
+function formatUnknown(verb: string, requests: RequestKind): string {
   const word = verb.toLowerCase()
   if (word !== verb && verbsOfRequestKind(requests).includes(word)) {
     return `No request has this verb: verbs are case-sensitive. Use ${word}.`

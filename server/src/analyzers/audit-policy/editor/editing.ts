@@ -22,7 +22,7 @@ function answer(explanation: ExplanationDraft): string {
   const count = policy.rules.length
   const rule = policy.rules[outcome.ruleIndex]
   const outcomeText = rule
-    ? `${levelInWords(rule.level, outcome.level)} · rule ${rule.index + 1} of ${count}`
+    ? `${formatLevel(rule.level, outcome.level)} · rule ${rule.index + 1} of ${count}`
     : 'not logged · no rule matches'
   if (outcome.caveats?.includes('rejected')) return `rejected policy; otherwise ${outcomeText}`
   if (isAuditLevelUncertain(outcome)) return `depends; otherwise ${outcomeText}`
@@ -30,7 +30,7 @@ function answer(explanation: ExplanationDraft): string {
 }
 
 /** An invalid level counts as None in an outcome. */
-const levelInWords = (written: string, level: string): string => (written === level ? level : 'no known level')
+const formatLevel = (written: string, level: string): string => (written === level ? level : 'no known level')
 
 /** An example request for each of the first rules that a request can reach. */
 function examples(object: KubernetesObject, { version, deployed }: CheckContext): ApiRequest[] {

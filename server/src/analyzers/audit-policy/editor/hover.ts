@@ -21,10 +21,10 @@ import { LEVEL_WORDS } from '../levels.ts'
 import { POLICY_FORM } from '../lists.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 import { auditPolicyOfObject, readAuditRuleAt } from './policy-of.ts'
-import { ruleLoggingInWords } from './recorded.ts'
+import { formatRuleLogging } from './recorded.ts'
 import { findAuditRulePlace, type RuleField, type RulePlace } from './rule-field.ts'
 import { auditIdentityHover, auditNamespaceHover, auditVerbHover } from './value-hover.ts'
-import { auditRuleInWords } from './words.ts'
+import { formatAuditRule } from './words.ts'
 
 /** Details about the text under the pointer, in addition to the description of the field. */
 export function auditPolicyHover(
@@ -89,8 +89,8 @@ function ruleHover(policy: AuditPolicy, index: number, version: Minor): string |
   if (rule === undefined) return undefined
   return joinParagraphs(
     `**${ruleTitle(rule)}**`,
-    escapeMarkdown(`${sentence(auditRuleInWords(rule, version))}.`),
-    joinParagraphs(escapeMarkdown(ruleLoggingInWords(policy, rule)), reachInWords(policy, rule, version)),
+    escapeMarkdown(`${sentence(formatAuditRule(rule, version))}.`),
+    joinParagraphs(escapeMarkdown(formatRuleLogging(policy, rule)), formatReach(policy, rule, version)),
   )
 }
 
@@ -102,7 +102,7 @@ const ruleTitle = ({ index, level }: AuditRule): string =>
 const sentence = (text: string): string => text.replace(/^every /, 'Every ')
 
 /** An example, or why there is none; undefined if it depends on a template or an unreadable part. */
-function reachInWords(policy: AuditPolicy, rule: AuditRule, version: Minor): string | undefined {
+function formatReach(policy: AuditPolicy, rule: AuditRule, version: Minor): string | undefined {
   if (policy.incomplete || hasTemplatedConditions(rule) || levelOfAuditRule(rule) === undefined) return undefined
   const { request, isComplete } = findRuleExample(policy, rule.index, version)
   if (request) return `Example: ${inlineCode(formatRequest(request))}`

@@ -8,30 +8,30 @@ import { computeLongRunningShare } from '../lint/stages/long-running-share.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 /** The events and bodies that are logged for the requests of a rule. "" if a template fills in the level. */
-export function ruleLoggingInWords(policy: AuditPolicy, rule: AuditRule): string {
+export function formatRuleLogging(policy: AuditPolicy, rule: AuditRule): string {
   const level = levelOfAuditRule(rule)
   if (level === undefined) return hasPlaceholder(rule.level) ? '' : `kube-apiserver rejects ${rejected(rule)}.`
   if (level === 'None') return 'Nothing is logged for these requests.'
   const omitted = [...policy.omitStages, ...rule.omitStages]
   if (omitted.some(hasPlaceholder)) return 'The logged stages depend on template values.'
   const stages = STAGES.filter(stage => stage !== 'Panic' && !omitted.includes(stage))
-  const bodies = stages.includes('ResponseComplete') ? ` ${bodiesInWords(policy, rule)}.` : ''
-  return `${eventsInWords(stages, rule)}.${bodies}`
+  const bodies = stages.includes('ResponseComplete') ? ` ${formatBodies(policy, rule)}.` : ''
+  return `${formatEvents(stages, rule)}.${bodies}`
 }
 
 const rejected = ({ level }: AuditRule): string =>
   level === '' ? 'a rule without a level' : `the policy, because "${level}" is not a level`
 
 /** Requests are regular or long-running; only the latter have the stage ResponseStarted. */
-function eventsInWords(stages: readonly AuditStage[], rule: AuditRule): string {
+function formatEvents(stages: readonly AuditStage[], rule: AuditRule): string {
   const share = computeLongRunningShare(rule)
   const ordinary = stages.filter(stage => stage !== 'ResponseStarted')
   if (share === 'none' || (share === 'some' && ordinary.length === stages.length)) return writes(ordinary)
   if (share === 'all') return `${writes(stages)} (long-running requests)`
-  return `${writes(ordinary)}; for ${longRunningInWords(rule)} ${ordinary.length > 0 ? 'also' : 'only'} ResponseStarted`
+  return `${writes(ordinary)}; for ${formatLongRunning(rule)} ${ordinary.length > 0 ? 'also' : 'only'} ResponseStarted`
 }
 
-function longRunningInWords(rule: AuditRule): string {
+function formatLongRunning(rule: AuditRule): string {
   if (isUrlRule(rule)) return 'profiles'
   const streams = computeLongRunningShare({ ...rule, verbs: ['get'] }) !== 'none'
   if (rule.verbs.length > 0 && !rule.verbs.includes('watch')) return 'streams'
@@ -43,7 +43,7 @@ function writes(stages: readonly AuditStage[]): string {
   return `Logs ${stages.length === 1 ? '1 event' : `${stages.length} events`} per request: ${joinShortList(stages, 'and')}`
 }
 
-function bodiesInWords(policy: AuditPolicy, rule: AuditRule): string {
+function formatBodies(policy: AuditPolicy, rule: AuditRule): string {
   const level = levelOfAuditRule(rule)
   if (level === 'Metadata') return 'Bodies are not logged'
   if (isUrlRule(rule) && level === 'Request') return 'Non-resource requests have no request body'

@@ -1,5 +1,5 @@
 import { inlineCode, joinParagraphs } from '../../../base/markdown.ts'
-import { groupMembersInWords, wellKnownUserInWords } from '../../access-lists/editor/identity-words.ts'
+import { formatGroupMembers, formatWellKnownUser } from '../../access-lists/editor/identity-words.ts'
 import { verbHover } from '../../access-lists/editor/verb-hover.ts'
 import { suggestGroupForPattern } from '../../access-lists/identities.ts'
 import { isRequestVerb } from '../../access-lists/verb-mistakes.ts'
@@ -28,11 +28,11 @@ export function auditNamespaceHover(name: string): string {
 
 /** Audit rules are compared with the authenticated user, never with the impersonated one. */
 export function auditIdentityHover(name: string, sort: 'user' | 'group'): string {
-  const known = sort === 'user' ? wellKnownUserInWords(name) : groupMembersInWords(name)
-  return joinParagraphs(`${inlineCode(name)} · ${sort}`, known ?? literalInWords(name))
+  const known = sort === 'user' ? formatWellKnownUser(name) : formatGroupMembers(name)
+  return joinParagraphs(`${inlineCode(name)} · ${sort}`, known ?? formatLiteral(name))
 }
 
-function literalInWords(name: string): string {
+function formatLiteral(name: string): string {
   const group = name.includes('*') ? suggestGroupForPattern(name) : undefined
   const instead = group === undefined ? '' : ` Use the group ${inlineCode(group)} instead.`
   if (name.includes('*')) return `Compared literally: "*" is not a wildcard here.${instead}`

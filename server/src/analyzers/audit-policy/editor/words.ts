@@ -11,29 +11,29 @@ import type { AuditRule, GroupResources } from '../model.ts'
  * What a rule matches, as part of a sentence: "get, list and watch on pods/log (core) in any namespace, by anyone in
  * group dev". Ignores the rules before it.
  */
-export function auditRuleInWords(rule: AuditRule, version: Minor): string {
-  const what = `${verbsInWords(rule)}${targetInWords(rule, version)}`
-  const who = usersInWords(rule)
+export function formatAuditRule(rule: AuditRule, version: Minor): string {
+  const what = `${formatVerbs(rule)}${formatTarget(rule, version)}`
+  const who = formatUsers(rule)
   const template = hasTemplatedConditions(rule) ? ', apart from what template values change' : ''
   return `${what}${who === '' ? '' : `, by ${who}`}${template}`
 }
 
-const verbsInWords = ({ verbs }: AuditRule): string => (verbs.length === 0 ? 'every request' : joinVerbs(verbs))
+const formatVerbs = ({ verbs }: AuditRule): string => (verbs.length === 0 ? 'every request' : joinVerbs(verbs))
 
-function targetInWords(rule: AuditRule, version: Minor): string {
-  if (isUrlRule(rule)) return ` ${rule.verbs.length === 0 ? 'for' : 'on'} ${urlsInWords(rule.nonResourceURLs)}`
+function formatTarget(rule: AuditRule, version: Minor): string {
+  if (isUrlRule(rule)) return ` ${rule.verbs.length === 0 ? 'for' : 'on'} ${formatUrls(rule.nonResourceURLs)}`
   if (!isResourceRule(rule)) return rule.verbs.length === 0 ? '' : ' on everything'
-  const place = namespacesInWords(rule)
+  const place = formatNamespaces(rule)
   const on = rule.verbs.length === 0 ? 'for' : 'on'
-  return ` ${on} ${resourcesInWords(rule, version)}${place === '' ? '' : ` ${place}`}`
+  return ` ${on} ${formatResources(rule, version)}${place === '' ? '' : ` ${place}`}`
 }
 
 /** Entries contain lists themselves, hence the semicolons. Whole groups are listed together. */
-function resourcesInWords({ resources }: AuditRule, version: Minor): string {
+function formatResources({ resources }: AuditRule, version: Minor): string {
   if (resources.length === 0) return 'any resource'
   const whole = resources.filter(isWholeGroup)
-  const parts = resources.filter(entry => !isWholeGroup(entry)).map(entry => entryInWords(entry, version))
-  const words = whole.length > 0 ? [`any resource of ${groupsInWords(whole, version)}`, ...parts] : parts
+  const parts = resources.filter(entry => !isWholeGroup(entry)).map(entry => formatEntry(entry, version))
+  const words = whole.length > 0 ? [`any resource of ${formatGroups(whole, version)}`, ...parts] : parts
   const { shown, more } = cutList(words, { ...PHRASES_LIMIT, noun: 'entry' })
   return appendMore(shown.join('; '), more)
 }
@@ -42,7 +42,7 @@ const isWholeGroup = ({ resources, resourceNames }: GroupResources): boolean =>
   resources.length === 0 || (resources.includes('*') && resourceNames.length === 0)
 
 /** "the core group", "group apps", "the core group, apps and batch" */
-function groupsInWords(entries: readonly GroupResources[], version: Minor): string {
+function formatGroups(entries: readonly GroupResources[], version: Minor): string {
   const groups = entries.map(({ group }) => {
     if (group === '') return 'the core group'
     return isAnyGroup(group, version) ? 'any group' : quoteIfNeeded(group)
@@ -54,18 +54,18 @@ function groupsInWords(entries: readonly GroupResources[], version: Minor): stri
 
 const isAnyGroup = (group: string, version: Minor): boolean => group === '*' && apiGroupMatches(group, '', version)
 
-const urlsInWords = (urls: readonly string[]): string =>
+const formatUrls = (urls: readonly string[]): string =>
   urls.includes('*') ? 'any non-resource URL' : joinUrlPatterns(urls)
 
 /** "pods and pods/log (core)", "secrets (core) named db", "anything (core) named db" */
-function entryInWords({ group, resources, resourceNames }: GroupResources, version: Minor): string {
-  const names = resourceNames.length > 0 ? ` named ${joinShortList(resourceNames, 'or', nameInWords)}` : ''
-  const what = resources.includes('*') ? 'anything' : joinShortList(resources, 'and', patternInWords)
+function formatEntry({ group, resources, resourceNames }: GroupResources, version: Minor): string {
+  const names = resourceNames.length > 0 ? ` named ${joinShortList(resourceNames, 'or', formatName)}` : ''
+  const what = resources.includes('*') ? 'anything' : joinShortList(resources, 'and', formatPattern)
   const owner = group === '' ? 'core' : isAnyGroup(group, version) ? 'any group' : quoteIfNeeded(group)
   return `${what} (${owner})${names}`
 }
 
-function patternInWords(pattern: string): string {
+function formatPattern(pattern: string): string {
   const [resource = '', subresource, ...more] = pattern.split('/')
   if (subresource === undefined || more.length > 0 || subresource === '' || resource === '')
     return quoteIfNeeded(pattern)
@@ -75,10 +75,10 @@ function patternInWords(pattern: string): string {
     : quoteIfNeeded(pattern)
 }
 
-const nameInWords = (name: string): string => (name === '' ? 'nothing (requests without a name)' : quoteIfNeeded(name))
+const formatName = (name: string): string => (name === '' ? 'nothing (requests without a name)' : quoteIfNeeded(name))
 
 /** "" for resources that are known to be cluster-scoped. */
-function namespacesInWords({ namespaces, resources }: AuditRule): string {
+function formatNamespaces({ namespaces, resources }: AuditRule): string {
   if (namespaces.length === 0) return isClusterScoped(resources) ? '' : 'in any namespace'
   const named = namespaces.filter(namespace => namespace !== '')
   const outside = namespaces.includes('') ? ['without a namespace'] : []
@@ -96,7 +96,7 @@ function isClusterScoped(entries: readonly GroupResources[]): boolean {
   )
 }
 
-function usersInWords({ users, userGroups }: AuditRule): string {
+function formatUsers({ users, userGroups }: AuditRule): string {
   const named = joinShortList(users, 'or')
   if (userGroups.length === 0) return named
   const groups = `in ${userGroups.length > 1 ? 'one of the groups' : 'group'} ${joinShortList(userGroups, 'and')}`

@@ -6,7 +6,7 @@ import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { describeUnservedTime, findFaultyResources, groupFaultsByList } from '../../access-lists/faulty-items.ts'
 import { joinShortList, quoteValue } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { removedResourceFixes, resourceMoveInWords } from '../lint/resources/removed.ts'
+import { formatResourceMove, removedResourceFixes } from '../lint/resources/removed.ts'
 import { createRuleGroupsCache } from '../lint/resources/rule-groups.ts'
 import { findSurprisingUrls, type SurprisingUrl } from '../lint/urls/url-surprises.ts'
 import { accessListsOfAuditPolicy } from '../lists.ts'
@@ -62,7 +62,7 @@ resources:
         leftovers.push({ rule, path, names: [group], changes: changesOf(fixes) })
         continue
       }
-      const data = { group, minor: formatMinor(absence.gone), moved: resourceMoveInWords(entry, version) }
+      const data = { group, minor: formatMinor(absence.gone), moved: formatResourceMove(entry, version) }
       report('group-gone', atValue(path), data, { fixes })
     }
     for (const items of groupFaultsByList(lists.memo(findFaultyResources), 'not-served')) {

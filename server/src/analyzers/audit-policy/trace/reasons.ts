@@ -3,8 +3,8 @@ import { hasConditions } from '../../truth.ts'
 import type { Failed, Matched, MatchedCondition } from './condition-result.ts'
 
 /** "verbs: get is not among create, update" */
-export function conditionFailureInWords(failed: Failed): string {
-  return `${failedConditionLabel(failed)}: ${failureCauseInWords(failed)}`
+export function formatConditionFailure(failed: Failed): string {
+  return `${failedConditionLabel(failed)}: ${formatFailureCause(failed)}`
 }
 
 /** The field whose condition failed. */
@@ -12,7 +12,7 @@ export const failedConditionLabel = ({ condition, cause }: Failed): string =>
   cause.type === 'name' ? 'resourceNames' : condition
 
 /** "get is not among create, update" */
-export function failureCauseInWords({ answer, cause, condition }: Failed): string {
+export function formatFailureCause({ answer, cause, condition }: Failed): string {
   if (hasConditions(answer)) return 'depends on template values'
   switch (cause.type) {
     case 'no-user':
@@ -41,14 +41,14 @@ export function failureCauseInWords({ answer, cause, condition }: Failed): strin
   }
 }
 
-function notIn(had: string, wanted: readonly string[], inWords = quoteIfNeeded): string {
-  return `${inWords(had)} is not ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted, inWords)}`
+function notIn(had: string, wanted: readonly string[], format = quoteIfNeeded): string {
+  return `${format(had)} is not ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted, format)}`
 }
 
 /** The part of the rule that matched: "dev", "pods/log (core)". */
-export const conditionMatchInWords = ({ matched }: MatchedCondition): string => matchedInWords(matched)
+export const formatConditionMatch = ({ matched }: MatchedCondition): string => formatMatched(matched)
 
-function matchedInWords(matched: Matched): string {
+function formatMatched(matched: Matched): string {
   if ('text' in matched) return quoteIfNeeded(matched.text)
   const { entry, pattern, name } = matched
   const resource = pattern === undefined ? 'every resource' : quoteIfNeeded(pattern)

@@ -1,6 +1,6 @@
 import { joinSubresource } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
-import { namelessRequestInWords, type RequestAttributes } from '../../../request/normalize.ts'
+import { formatNamelessRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { apiGroupMatches, resourceNameMatches, resourcePatternMatches } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
@@ -40,7 +40,7 @@ function nameFailure(entry: GroupResources, request: RequestAttributes): Conditi
     type: 'name',
     wanted: entry.resourceNames,
     had: request.name,
-    why: namelessRequestInWords(request),
+    why: formatNamelessRequest(request),
   }
   return { at: [...entry.path, 'resourceNames'], cause }
 }

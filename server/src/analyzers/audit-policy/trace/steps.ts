@@ -15,8 +15,8 @@ import { LEVELS } from '../levels.ts'
 import type { AuditRule } from '../model.ts'
 import type { ConditionResult, Failed } from './condition-result.ts'
 import { evaluateAuditConditions } from './conditions.ts'
-import { conditionFailureInWords, conditionMatchInWords, failedConditionLabel, failureCauseInWords } from './reasons.ts'
-import { auditEventsInWords } from './writes.ts'
+import { failedConditionLabel, formatConditionFailure, formatConditionMatch, formatFailureCause } from './reasons.ts'
+import { formatAuditEvents } from './writes.ts'
 
 /** The step of a rule that does not match, or may not match. Its place is the condition that fails. */
 export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttributes, version: Minor): StepDraft {
@@ -38,8 +38,8 @@ export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttribut
     role: 'rule',
     label,
     result: truthToStepResult(answer),
-    reason: conditionFailureInWords(failed),
-    brief: failureCauseInWords(failed),
+    reason: formatConditionFailure(failed),
+    brief: formatFailureCause(failed),
     at: atValue(failed.at),
   }
   if (!isNearMiss(failures, evaluations, request)) return step
@@ -60,13 +60,13 @@ export function buildDecidingRuleStep(
     role: 'rule',
     label: ruleLabel(rule),
     result: 'match',
-    reason: levelInWords(rule),
+    reason: formatLevel(rule),
     at: atEntry(rule.path),
     steps: [...conditions, ...written],
   }
 }
 
-function levelInWords({ level }: AuditRule): string {
+function formatLevel({ level }: AuditRule): string {
   if (hasPlaceholder(level)) return 'at a level from the template'
   return LEVELS.some(known => known === level) ? level : `without a known level (${quoteIfNeeded(level)})`
 }
@@ -102,7 +102,7 @@ function describeUnreachedRules(rules: readonly AuditRule[], nextMatch: AuditRul
 const ruleLabel = (rule: AuditRule): string => `rule ${rule.index + 1}`
 
 function writesStep(rule: AuditRule, outcome: AuditOutcome, request: RequestAttributes, version: Minor): StepDraft {
-  const reason = outcome.level === 'None' ? 'nothing' : auditEventsInWords(outcome, request, version)
+  const reason = outcome.level === 'None' ? 'nothing' : formatAuditEvents(outcome, request, version)
   return { label: 'writes', result: 'match', reason, at: atValue([...rule.path, 'level']) }
 }
 
@@ -110,9 +110,9 @@ function conditionStep(evaluation: ConditionResult): StepDraft {
   const at = atValue(evaluation.at)
   if (isFailed(evaluation)) {
     const result = truthToStepResult(evaluation.answer)
-    return { label: failedConditionLabel(evaluation), result, reason: failureCauseInWords(evaluation), at }
+    return { label: failedConditionLabel(evaluation), result, reason: formatFailureCause(evaluation), at }
   }
-  return { label: evaluation.condition, result: 'match', reason: conditionMatchInWords(evaluation), at }
+  return { label: evaluation.condition, result: 'match', reason: formatConditionMatch(evaluation), at }
 }
 
 const isFailed = (evaluation: ConditionResult): evaluation is Failed => evaluation.answer !== true

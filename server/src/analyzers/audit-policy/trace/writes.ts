@@ -6,7 +6,7 @@ import type { RequestAttributes } from '../../../request/normalize.ts'
 const losesYamlPatches = (version: Minor): boolean => version < 37
 
 /** "RequestReceived, ResponseComplete; request body in ResponseComplete if it succeeds" */
-export function auditEventsInWords(
+export function formatAuditEvents(
   { level, events = [] }: AuditOutcome,
   { user, verb }: RequestAttributes,
   version: Minor,
@@ -21,10 +21,10 @@ export function auditEventsInWords(
     losesYamlPatches(version) && hasRequestBody && verb === 'patch' && !stages.includes('RequestReceived')
   const loss = canBeLost ? ' (a patch in YAML can leave no event)' : ''
   const option = hasRequestBody && verb.startsWith('delete') ? ' (the request body is optional)' : ''
-  return `${stages.join(', ')}; ${bodiesInWords(events)}${condition}${loss}${option}`
+  return `${stages.join(', ')}; ${formatBodies(events)}${condition}${loss}${option}`
 }
 
-function bodiesInWords(events: readonly AuditEvent[]): string {
+function formatBodies(events: readonly AuditEvent[]): string {
   const event = events.find(({ requestObject, responseObject }) => requestObject || responseObject)
   if (event === undefined) return 'no bodies'
   const bodies = [event.requestObject ? 'request' : '', event.responseObject ? 'response' : ''].filter(Boolean)

@@ -14,20 +14,20 @@ export function listDriverEffects({ stored }: DriverOf, version: Minor): Effect[
   const modes = stored.volumeLifecycleModes
   const hasClaims = modes.includes('Persistent')
   return [
-    { fields: ['volumeLifecycleModes'], words: modesInWords(modes) },
-    { fields: ['attachRequired'], words: attachInWords(stored.attachRequired, hasClaims) },
-    { fields: ['podInfoOnMount'], words: infoInWords(stored.podInfoOnMount) },
-    { fields: ['tokenRequests', 'serviceAccountTokenInSecrets'], words: tokensInWords({ stored }, version) },
-    { fields: ['requiresRepublish'], words: republishInWords({ stored }) },
-    { fields: ['fsGroupPolicy'], words: fsGroupInWords(stored.fsGroupPolicy) },
-    ...(hasClaims ? [{ fields: ['seLinuxMount'], words: seLinuxInWords(stored.seLinuxMount === true, version) }] : []),
+    { fields: ['volumeLifecycleModes'], words: formatModes(modes) },
+    { fields: ['attachRequired'], words: formatAttach(stored.attachRequired, hasClaims) },
+    { fields: ['podInfoOnMount'], words: formatInfo(stored.podInfoOnMount) },
+    { fields: ['tokenRequests', 'serviceAccountTokenInSecrets'], words: formatTokens({ stored }, version) },
+    { fields: ['requiresRepublish'], words: formatRepublish({ stored }) },
+    { fields: ['fsGroupPolicy'], words: formatFsGroup(stored.fsGroupPolicy) },
+    ...(hasClaims ? [{ fields: ['seLinuxMount'], words: formatSeLinux(stored.seLinuxMount === true, version) }] : []),
     ...schedulingEffects({ stored }),
   ]
 }
 
 type Stored = Pick<DriverOf, 'stored'>
 
-function modesInWords(modes: readonly string[]): string {
+function formatModes(modes: readonly string[]): string {
   const kinds = [
     ...(modes.includes('Persistent') ? ['PVC-backed volumes'] : []),
     ...(modes.includes('Ephemeral') ? ['inline volumes'] : []),
@@ -35,14 +35,14 @@ function modesInWords(modes: readonly string[]): string {
   return kinds.length === 0 ? 'No volumes, because the modes are invalid.' : `Mounts ${kinds.join(' and ')}.`
 }
 
-function attachInWords(isRequired: boolean, hasClaims: boolean): string {
+function formatAttach(isRequired: boolean, hasClaims: boolean): string {
   if (!hasClaims) return 'Inline volumes are not attached.'
   return isRequired
     ? 'PVC-backed volumes are attached first: Kubernetes creates a VolumeAttachment, and the kubelet waits for the external-attacher.'
     : 'Volumes are not attached before they are mounted.'
 }
 
-const infoInWords = (isGiven: boolean): string =>
+const formatInfo = (isGiven: boolean): string =>
   isGiven
     ? "The driver gets the pod's name, namespace, UID and service account, and whether the volume is inline."
     : 'The driver gets no pod info.'
@@ -50,7 +50,7 @@ const infoInWords = (isGiven: boolean): string =>
 /** The first kubelet that reads serviceAccountTokenInSecrets. */
 const READS_SWITCH = formatMinor(35)
 
-function tokensInWords({ stored }: Stored, version: Minor): string {
+function formatTokens({ stored }: Stored, version: Minor): string {
   const { tokenRequests, serviceAccountTokenInSecrets: inSecrets } = stored
   if (tokenRequests.length === 0) return 'The driver gets no pod tokens.'
   const audiences = tokenRequests.map(request => {
@@ -63,14 +63,14 @@ function tokensInWords({ stored }: Stored, version: Minor): string {
   return `${who}, in secrets${rest}.`
 }
 
-function republishInWords({ stored }: Stored): string {
+function formatRepublish({ stored }: Stored): string {
   if (stored.requiresRepublish) return 'NodePublishVolume is repeated every 60 to 90 seconds while the pod runs.'
   return stored.tokenRequests.length > 0
     ? 'NodePublishVolume is called once per mount, so the driver gets no new tokens.'
     : 'NodePublishVolume is called once per mount.'
 }
 
-const fsGroupInWords = (policy: string): string =>
+const formatFsGroup = (policy: string): string =>
   (Object.hasOwn(FS_GROUP, policy) ? FS_GROUP[policy] : undefined) ?? 'The fsGroupPolicy is invalid.'
 
 const FS_GROUP: Readonly<Record<string, string>> = {
@@ -80,7 +80,7 @@ const FS_GROUP: Readonly<Record<string, string>> = {
   None: "The kubelet does not apply the pod's fsGroup.",
 }
 
-function seLinuxInWords(isOn: boolean, version: Minor): string {
+function formatSeLinux(isOn: boolean, version: Minor): string {
   if (!isOn) return 'On nodes with SELinux, the container runtime relabels each file.'
   return version >= 37
     ? 'On nodes with SELinux, PVC-backed volumes are mounted with the label of their pod.'

@@ -41,7 +41,7 @@ function driverHover(object: KubernetesObject, context: CheckContext): string {
   return joinParagraphs(
     title,
     effects.join('\n'),
-    escapeMarkdown(aroundInWords(object, context)),
+    escapeMarkdown(formatAround(object, context)),
     resolvedDriver.driver.incomplete ? `${open}. This is what is written here.` : '',
   )
 }
@@ -57,12 +57,12 @@ function fieldHover(object: KubernetesObject, field: string, context: CheckConte
     formatFieldDocs(field, schema),
     isCleared ? `Here: kube-apiserver ${formatMinor(version)} drops it, because its feature gate is off.` : '',
     effect && !isCleared ? `Here: ${escapeMarkdown(effect.words)}` : '',
-    changeInWords(field, version),
+    formatChange(field, version),
   )
 }
 
 /** The schema says which fields are immutable. */
-const changeInWords = (field: string, version: Minor): string =>
+const formatChange = (field: string, version: Minor): string =>
   isImmutableDriverField(field, version) ? 'To change it, delete and recreate the object.' : ''
 
 function tokenHover(
@@ -97,7 +97,7 @@ function minutes(seconds: number): string {
 const counted = (count: number, unit: string): string => `${count} ${unit}${count === 1 ? '' : 's'}`
 
 /** "In these files: run by DaemonSet vault-csi-node; used by Pod shop/web." "" if nothing is known. */
-function aroundInWords(object: KubernetesObject, { deployed }: CheckContext): string {
+function formatAround(object: KubernetesObject, { deployed }: CheckContext): string {
   const clusterContext = deployed?.().memo(createDriverContext)
   if (!clusterContext) return ''
   const run = findDriverPlugins(object, clusterContext).map(({ workload }) => `${workload.kind} ${workload.name}`)

@@ -6,7 +6,7 @@ import type { MountFacts } from './facts.ts'
 import type { FsGroup } from './fs-group.ts'
 import type { Mounted, Preview } from './preview.ts'
 import type { PublishKey } from './publish-parameters.ts'
-import { fsGroupReasonInWords, seLinuxReasonInWords } from './reasons.ts'
+import { formatFsGroupReason, formatSeLinuxReason } from './reasons.ts'
 import type { SeLinux } from './selinux.ts'
 
 /** The public form of a preview. */
@@ -66,12 +66,12 @@ const orDepends = (truth: Truth): boolean | 'depends' => (hasConditions(truth) ?
 
 const fsGroupOutcome = (fsGroup: FsGroup): PublishedVolume['fsGroup'] => ({
   by: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : fsGroup.by,
-  reason: fsGroupReasonInWords(fsGroup),
+  reason: formatFsGroupReason(fsGroup),
 })
 
 const seLinuxOutcome = ({ option, why }: SeLinux) => ({
   mountOption: why === 'node-unknown' ? 'depends' : (option ?? null),
-  reason: seLinuxReasonInWords(why),
+  reason: formatSeLinuxReason(why),
 })
 
 const valuesOf = (keys: readonly PublishKey[]): Record<string, PublishValue> =>

@@ -18,7 +18,7 @@ const FS_GROUP: Readonly<Record<FsGroupReason, string>> = {
   'not-once': 'fsGroupPolicy ReadWriteOnceWithFSType, but the volume is not ReadWriteOnce',
 }
 
-export function fsGroupReasonInWords({ why, unlessDriver, unlessFsType }: FsGroup): string {
+export function formatFsGroupReason({ why, unlessDriver, unlessFsType }: FsGroup): string {
   const reason = unlessFsType
     ? 'fsGroupPolicy ReadWriteOnceWithFSType, but the class has no fsType; if the external-provisioner sets one (--default-fstype), the kubelet applies fsGroup'
     : FS_GROUP[why]
@@ -39,4 +39,4 @@ const SE_LINUX: Readonly<Record<SeLinuxReason, string>> = {
     'without SELinuxMount (on by default in 1.37 and later) only for volumes whose only access mode is ReadWriteOncePod',
 }
 
-export const seLinuxReasonInWords = (why: SeLinuxReason): string => SE_LINUX[why]
+export const formatSeLinuxReason = (why: SeLinuxReason): string => SE_LINUX[why]

@@ -30,8 +30,8 @@ export function buildMountVersionTable(object: KubernetesObject | undefined, fac
       .filter(({ from, to }) => from <= to)
       .map(kubelet => ({ kubelet, says: says(server.to, kubelet.from) }))
     return joined(cells).map(cell => ({
-      apiserver: versionsInWords(server),
-      kubelet: versionsInWords(cell.kubelet),
+      apiserver: formatVersions(server),
+      kubelet: formatVersions(cell.kubelet),
       says: cell.says,
     }))
   })
@@ -102,5 +102,5 @@ function joined(cells: readonly { kubelet: VersionRange; says: string }[]): { ku
 const minors = (from: Minor, to: Minor): Minor[] =>
   Array.from({ length: Math.max(to - from + 1, 0) }, (_, i) => from + i)
 
-const versionsInWords = ({ from, to }: VersionRange): string =>
+const formatVersions = ({ from, to }: VersionRange): string =>
   from === to ? formatMinor(from) : `${formatMinor(from)}-${formatMinor(to)}`

@@ -91,7 +91,7 @@ export function withDnsEdit(remedy: Remedy, dns: DenyingSide, context: EditConte
   const dnsEdits = listExactEdits(dns, context).slice(0, 1)
   return {
     ...remedy,
-    title: `${remedy.title}. Also allow DNS for ${dns.selectedEnd.title} in ${placesInWords(dnsEdits)}`,
+    title: `${remedy.title}. Also allow DNS for ${dns.selectedEnd.title} in ${formatPlaces(dnsEdits)}`,
     edits: [...remedy.edits, ...dnsEdits.map(({ edit }) => edit)],
     isConnectionStated: onlyOpensDns,
   }
@@ -119,16 +119,16 @@ export function formatRemedyTitle(
   { from, to, ports }: Pick<NeededConnection, 'from' | 'to' | 'ports'>,
   edits: readonly SideEdit[],
 ): string {
-  const connection = `${listAnd(ports.map(formatNeededPort))} from ${endInWords(from)} to ${endInWords(to)}`
+  const connection = `${listAnd(ports.map(formatNeededPort))} from ${formatEnd(from)} to ${formatEnd(to)}`
   const unlabeled = [from, to].find(lacksLabels)
   const note = unlabeled ? ` (no file shows the labels of ${unlabeled.title})` : ''
-  return `Allow ${connection} in ${placesInWords(edits)}${note}`
+  return `Allow ${connection} in ${formatPlaces(edits)}${note}`
 }
 
-const endInWords = (end: Endpoint): string =>
+const formatEnd = (end: Endpoint): string =>
   end.type === 'pod' && lacksLabels(end) ? `all pods of namespace ${end.namespace}` : end.title
 
-function placesInWords(edits: readonly SideEdit[]): string {
+function formatPlaces(edits: readonly SideEdit[]): string {
   const places = [...new Set(edits.map(({ place }) => place))]
   const newKinds = edits.flatMap(({ edit }) => ('values' in edit ? edit.values.map(({ kind }) => `${kind}`) : []))
   const [firstKind, secondKind] = newKinds

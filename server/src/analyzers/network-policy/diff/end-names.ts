@@ -3,9 +3,9 @@ import { groupBy } from '../../../base/group-by.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { joinShortList, unquoted } from '../../quoting.ts'
 import { type AddressGroup, joinIpRanges } from '../reach/address-groups.ts'
-import { addressesInWords, hasAddressExceptions } from '../reach/address-words.ts'
+import { formatAddresses, hasAddressExceptions } from '../reach/address-words.ts'
 import type { Member } from './ends.ts'
-import { podNamespaceInWords } from './unseen-pods.ts'
+import { formatPodNamespace } from './unseen-pods.ts'
 
 export type PeerName = Pick<AllowedPeers, 'name' | 'hasException'>
 
@@ -26,7 +26,7 @@ export function createPodNamer(everyMember: readonly Member[]): PodNamer {
         namespace !== '' && present.some(isWithoutLabels) && missing.length <= (canExclude ? present.length - 1 : 0)
       if (!isWhole) return titlesOf(present).map(name => ({ name }))
       return withExceptions(
-        `${canExclude ? 'every pod' : 'those'} in ${podNamespaceInWords(namespace)}`,
+        `${canExclude ? 'every pod' : 'those'} in ${formatPodNamespace(namespace)}`,
         titlesOf(missing),
       )
     })
@@ -86,7 +86,7 @@ export function endOfAddressGroups(groups: readonly AddressGroup[]): ConnectionE
     [first, last].map(value => formatIp({ family, value })).join('-'),
   )
   return {
-    name: joinShortList([...names, ...(ranges.length > 0 ? [addressesInWords(ranges)] : [])], 'and', unquoted),
+    name: joinShortList([...names, ...(ranges.length > 0 ? [formatAddresses(ranges)] : [])], 'and', unquoted),
     ...(ranges.length > 0 && { ranges: bounds }),
     ...(names.length > 0 && { names }),
   }

@@ -45,7 +45,7 @@ export function createUnseenPods(
   return [...podsByKey.values(), ...Array.from(allNamespaces, namespace => ({ pod: withoutLabels(namespace) }))]
 }
 
-export const podNamespaceInWords = (namespace: string): string =>
+export const formatPodNamespace = (namespace: string): string =>
   namespace === FILES_NAMESPACE ? 'the same namespace' : formatNamespaceName(namespace)
 
 const withoutLabels = (namespace: string): PodEndpoint => ({
@@ -55,5 +55,5 @@ const withoutLabels = (namespace: string): PodEndpoint => ({
     labels: new Map(),
     ports: [],
   }),
-  title: `other pods in ${podNamespaceInWords(namespace)}`,
+  title: `other pods in ${formatPodNamespace(namespace)}`,
 })

@@ -18,8 +18,8 @@ export function ipBlockHover(block: IPBlock): string | undefined {
     placeholders.length > 0
       ? 'An exception does not block: another rule or policy can still allow the excluded addresses.'
       : undefined
-  const count = sentences(countInWords(ranges), otherFamily(cidr), limits)
-  return joinParagraphs(title, rangesInWords(ranges), count, describeIncompleteness(block))
+  const count = sentences(formatCount(ranges), otherFamily(cidr), limits)
+  return joinParagraphs(title, formatRanges(ranges), count, describeIncompleteness(block))
 }
 
 /** One range that an ipBlock excludes. */
@@ -28,10 +28,10 @@ export function exceptHover(text: string): string | undefined {
   if (!cidr) return undefined
   const ranges = rangesOfCidr(cidr)
   const meaning = 'This peer excludes them, but another rule or policy can still allow them.'
-  return joinParagraphs(`**${formatNetwork(cidr)}**`, rangesInWords(ranges), sentences(countInWords(ranges), meaning))
+  return joinParagraphs(`**${formatNetwork(cidr)}**`, formatRanges(ranges), sentences(formatCount(ranges), meaning))
 }
 
-function rangesInWords(ranges: readonly IpRange[]): string | undefined {
+function formatRanges(ranges: readonly IpRange[]): string | undefined {
   if (ranges.length === 0) return undefined
   const { shown, more } = cutList(ranges, { ...ITEMS_LIMIT, noun: 'range' })
   return appendMore(inlineCode(shown.map(formatIpRange).join(', ')), more)
@@ -50,7 +50,7 @@ const otherFamily = ({ family, prefix }: Cidr): string | undefined => {
 const EXACT = 1_000_000_000_000n
 
 /** "65,280 addresses.", "2^64 addresses.", "About 1.8 × 10^19 addresses." */
-function countInWords(ranges: readonly IpRange[]): string {
+function formatCount(ranges: readonly IpRange[]): string {
   const count = countAddresses(ranges)
   if (count === 0n) return 'All addresses are excluded.'
   if (count === 1n) return 'One address.'

@@ -5,7 +5,7 @@ import { effectivePolicyTypes, isolatesDirection } from '../defaults.ts'
 import { type Direction, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 import { hasDirectionSection, SECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { peersInWords, rulePortsInWords } from './peer-words.ts'
+import { formatPeers, formatRulePorts } from './peer-words.ts'
 
 const NOTHING: Readonly<Record<Direction, string>> = {
   Ingress: 'all traffic to the selected pods is blocked.',
@@ -25,7 +25,7 @@ const SOMETHING: Readonly<Record<Direction, string>> = {
 const ANYBODY: Readonly<Record<Direction, string>> = { Ingress: 'any source', Egress: 'any destination' }
 
 /** Markdown: what the policy does to connections of its pods in one direction. */
-export function directionInWords(context: PolicyContext, direction: Direction): string {
+export function formatDirection(context: PolicyContext, direction: Direction): string {
   const { policy } = context
   if (isPolicyTypeUnknown(context, direction))
     return titled(direction, 'depends on the template, which fills in policyTypes.')
@@ -45,7 +45,7 @@ export const allowsAllTraffic = ({ peers, ports, incomplete }: NetworkPolicyRule
 
 /** "pods with app=web in namespace shop: TCP 80" */
 function ruleLine(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
-  return `${peersInWords(rule, policy, ANYBODY[rule.direction])}: ${rulePortsInWords(rule)}`
+  return `${formatPeers(rule, policy, ANYBODY[rule.direction])}: ${formatRulePorts(rule)}`
 }
 
 /** Whether a template decides if policyTypes lists the direction, or if it is set at all. */

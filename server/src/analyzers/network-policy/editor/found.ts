@@ -10,18 +10,18 @@ import type { PolicyContext } from '../policy-context.ts'
 import { namespacesOfPeer, podsMatchingPeer } from '../selected-pods.ts'
 
 /** What a selector or peer matches in the files, as a sentence; undefined if the files do not have enough to tell. */
-type MatchesInWords = string | undefined
+type FormattedMatches = string | undefined
 
 /** Workloads in the policy's namespace. */
-export function describePodMatches(selector: LabelSelector, context: PolicyContext): MatchesInWords {
+export function describePodMatches(selector: LabelSelector, context: PolicyContext): FormattedMatches {
   const namespace = namespaceOfPolicy(context.policy)
   if (selector.incomplete || hasPlaceholder(namespace)) return undefined
   const workloads = context.lookup.workloads(namespace, selector)
-  return workloadsInWords(workloads, [namespace], context, shortWorkloadTitle)
+  return formatWorkloads(workloads, [namespace], context, shortWorkloadTitle)
 }
 
 /** Workloads that at least one of the peers selects. */
-export function describePeerMatches(allPeers: readonly Peer[], context: PolicyContext): MatchesInWords {
+export function describePeerMatches(allPeers: readonly Peer[], context: PolicyContext): FormattedMatches {
   const peers = allPeers.filter(
     ({ podSelector, namespaceSelector, ipBlock }) => !ipBlock && (podSelector || namespaceSelector),
   )
@@ -34,22 +34,25 @@ export function describePeerMatches(allPeers: readonly Peer[], context: PolicyCo
   const workloads = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, context)))]
   const namespaces = peers.flatMap(peer => namespacesOfPeer(peer, context))
   const isHere = peers.every(({ namespaceSelector }) => !namespaceSelector)
-  return workloadsInWords(workloads, namespaces, context, isHere ? shortWorkloadTitle : workloadTitle)
+  return formatWorkloads(workloads, namespaces, context, isHere ? shortWorkloadTitle : workloadTitle)
 }
 
-function workloadsInWords(
+function formatWorkloads(
   workloads: readonly Workload[],
   namespaces: readonly string[],
   { cluster, lookup }: PolicyContext,
   title: (workload: Workload) => string,
-): MatchesInWords {
+): FormattedMatches {
   if (cluster.workloads.length === 0) return undefined
   if (workloads.length > 0) return formatMatchesInFiles(workloads.map(title))
   return namespaces.some(lookup.hasIncomplete) ? undefined : formatMatchesInFiles(['no workload'])
 }
 
 /** Namespaces that are defined in the files or have workloads there. */
-export function describeNamespaceMatches(selector: LabelSelector, { cluster, lookup }: PolicyContext): MatchesInWords {
+export function describeNamespaceMatches(
+  selector: LabelSelector,
+  { cluster, lookup }: PolicyContext,
+): FormattedMatches {
   if (selector.incomplete) return undefined
   const names = [...new Set([...cluster.namespaces.keys(), ...lookup.namespaces])]
   if (names.length === 0) return undefined

@@ -14,7 +14,7 @@ import { allowsAllTraffic, describeImpliedTypes, EVERYTHING, isPolicyTypeUnknown
 import { describePeerMatches } from './found.ts'
 import { describeIncompleteness } from './partly-read.ts'
 import { peerHover, peersHover } from './peer-hover.ts'
-import { peersInWords, rulePortsInWords } from './peer-words.ts'
+import { formatPeers, formatRulePorts } from './peer-words.ts'
 import { directionHover, wholePolicyHover } from './policy-hover.ts'
 import { portHover, portsHover } from './port-hover.ts'
 import { peerNamespacesHover, peerPodsHover, podSelectorHover } from './selector-hover.ts'
@@ -93,24 +93,24 @@ function ruleHover(rule: NetworkPolicyRule, context: PolicyContext): string {
   const count = rulesForDirection(context.policy, direction).length
   return joinParagraphs(
     `**${direction} rule ${index + 1} of ${count}**`,
-    escapeMarkdown(allowedInWords(rule, context)),
+    escapeMarkdown(formatAllowed(rule, context)),
     escapeOf(describePeerMatches(peers, context)),
     effectOf(direction, context),
     describeIncompleteness(rule),
   )
 }
 
-function allowedInWords(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
+function formatAllowed(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
   const { direction } = rule
   if (allowsAllTraffic(rule)) {
     const forGood = isolatesDirection(policy, direction) ? ', and no other NetworkPolicy can block that' : ''
     return `${capitalize(EVERYTHING[direction])}${forGood}.`
   }
-  const peers = peersInWords(rule, policy, ANYWHERE[direction])
+  const peers = formatPeers(rule, policy, ANYWHERE[direction])
   const who = direction === 'Ingress' && rule.peers.length > 1 ? `${peers},` : peers
   return direction === 'Ingress'
-    ? `${capitalize(who)} can connect to the selected pods: ${rulePortsInWords(rule)}.`
-    : `The selected pods can connect to ${who}: ${rulePortsInWords(rule)}.`
+    ? `${capitalize(who)} can connect to the selected pods: ${formatRulePorts(rule)}.`
+    : `The selected pods can connect to ${who}: ${formatRulePorts(rule)}.`
 }
 
 const ANYWHERE: Readonly<Record<Direction, string>> = {

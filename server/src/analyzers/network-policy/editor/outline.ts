@@ -6,8 +6,8 @@ import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDir
 import { DIRECTIONS, hasDirectionSection, policySpecPath, sectionPath } from '../parts.ts'
 import { createPolicyContext, type PolicyContext } from '../policy-context.ts'
 import { readNetworkPolicyObject } from '../policy-of.ts'
-import { peersInWords, rulePortsInWords } from './peer-words.ts'
-import { podSelectorInWords } from './selector-words.ts'
+import { formatPeers, formatRulePorts } from './peer-words.ts'
+import { formatPodSelector } from './selector-words.ts'
 
 /** Which pods, and each direction with its rules: "Ingress" (2 rules), "1 · pods with app=web in namespace shop" (TCP 80). */
 export const outlineNetworkPolicy: Editing['outline'] = (object, context) => {
@@ -23,7 +23,7 @@ export const outlineNetworkPolicy: Editing['outline'] = (object, context) => {
 }
 
 const selectedEnds = ({ podSelector }: NetworkPolicy): Outline => ({
-  name: podSelectorInWords(podSelector),
+  name: formatPodSelector(podSelector),
   at: atEntry(podSelector.path),
   selection: atKey(podSelector.path),
   children: [],
@@ -65,8 +65,8 @@ function effectOf(direction: Direction, { policy }: PolicyContext): string {
 const ANYONE: Readonly<Record<Direction, string>> = { Ingress: 'any source', Egress: 'any destination' }
 
 const ruleIn = (rule: NetworkPolicyRule, policy: NetworkPolicy): Outline => ({
-  name: `${rule.index + 1} · ${peersInWords(rule, policy, ANYONE[rule.direction])}`,
-  detail: rulePortsInWords(rule),
+  name: `${rule.index + 1} · ${formatPeers(rule, policy, ANYONE[rule.direction])}`,
+  detail: formatRulePorts(rule),
   at: atEntry(rule.path),
   selection: atEntry(rule.path),
   children: [],

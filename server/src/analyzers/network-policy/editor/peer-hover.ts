@@ -6,7 +6,7 @@ import type { PolicyContext } from '../policy-context.ts'
 import { ipBlockHover } from './block-hover.ts'
 import { describePeerMatches } from './found.ts'
 import { describeIncompleteness } from './partly-read.ts'
-import { peerInWords } from './peer-words.ts'
+import { formatPeer } from './peer-words.ts'
 
 /** `from` or `to`: all peers; undefined if a template fills them in. */
 export function peersHover(rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
@@ -14,7 +14,7 @@ export function peersHover(rule: NetworkPolicyRule, context: PolicyContext): str
   const title = `**${direction === 'Ingress' ? 'from' : 'to'}**`
   const [first] = peers
   if (!first) return incomplete ? undefined : `${title} · ${EMPTY[direction]}`
-  const toMarkdown = (peer: Peer) => escapeMarkdown(peerInWords(peer, context.policy))
+  const toMarkdown = (peer: Peer) => escapeMarkdown(formatPeer(peer, context.policy))
   const matchesText = escapeIfGiven(describePeerMatches(peers, context))
   if (peers.length === 1)
     return joinParagraphs(`${title} · ${toMarkdown(first)}`, matchesText, describeIncompleteness(rule))
@@ -35,10 +35,10 @@ const EMPTY: Readonly<Record<Direction, string>> = {
 /** One peer, at its dash. */
 export function peerHover(peer: Peer, rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
   const { podSelector, namespaceSelector, ipBlock, incomplete } = peer
-  if (ipBlock) return joinParagraphs(peerAlternativesInWords(peer, rule), ipBlockHover(ipBlock))
+  if (ipBlock) return joinParagraphs(formatPeerAlternatives(peer, rule), ipBlockHover(ipBlock))
   if (!podSelector && !namespaceSelector && incomplete) return undefined
   const words = escapeMarkdown(peerSentence(peer, context))
-  return joinParagraphs(peerAlternativesInWords(peer, rule), words, escapeIfGiven(describePeerMatches([peer], context)))
+  return joinParagraphs(formatPeerAlternatives(peer, rule), words, escapeIfGiven(describePeerMatches([peer], context)))
 }
 
 const escapeIfGiven = (text: string | undefined): string | undefined => text && escapeMarkdown(text)
@@ -47,12 +47,12 @@ const escapeIfGiven = (text: string | undefined): string | undefined => text && 
 function peerSentence(peer: Peer, context: PolicyContext): string {
   const { podSelector, namespaceSelector } = peer
   if (!podSelector && !namespaceSelector) return 'Empty peer. kube-apiserver rejects it.'
-  const words = capitalize(peerInWords(peer, context.policy))
+  const words = capitalize(formatPeer(peer, context.policy))
   if (!namespaceSelector) return `${words}, not in other namespaces.`
   const isBoth = podSelector && !selectsAll(podSelector) && !selectsAll(namespaceSelector)
   return isBoth ? `${words}. Both selectors must match (AND).` : `${words}.`
 }
 
 /** Set if a peer is one of several. */
-export const peerAlternativesInWords = ({ index }: Peer, { peers }: NetworkPolicyRule): string | undefined =>
+export const formatPeerAlternatives = ({ index }: Peer, { peers }: NetworkPolicyRule): string | undefined =>
   peers.length > 1 ? `**Peer ${index + 1} of ${peers.length}** · any one of them is enough (OR)` : undefined

@@ -6,11 +6,11 @@ import { DIRECTIONS } from '../parts.ts'
 import { selectingPoliciesAsWritten } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 import { selectedPods } from '../selected-pods.ts'
-import { allowsAllTraffic, describeImpliedTypes, directionInWords } from './direction-words.ts'
+import { allowsAllTraffic, describeImpliedTypes, formatDirection } from './direction-words.ts'
 import { describePodMatches } from './found.ts'
 import { describeIncompleteness } from './partly-read.ts'
-import { policyNamespaceInWords } from './peer-words.ts'
-import { podSelectorInWords } from './selector-words.ts'
+import { formatPolicyNamespace } from './peer-words.ts'
+import { formatPodSelector } from './selector-words.ts'
 
 /** The effect of the whole policy. */
 export function wholePolicyHover(context: PolicyContext): string {
@@ -18,16 +18,16 @@ export function wholePolicyHover(context: PolicyContext): string {
   const { name } = policy.metadata
   return joinParagraphs(
     `**NetworkPolicy${name === '' ? '' : ` ${escapeMarkdown(quoteIfNeeded(name))}`}**`,
-    escapeMarkdown(selectedPodsInWords(context)),
+    escapeMarkdown(formatSelectedPods(context)),
     describeImpliedTypes(context),
     directionHover(context, DIRECTIONS),
   )
 }
 
 /** "Selects pods with app=web in namespace shop. In these files: Deployment web." */
-export function selectedPodsInWords(context: PolicyContext): string {
+export function formatSelectedPods(context: PolicyContext): string {
   const { podSelector } = context.policy
-  const words = `Selects ${podSelectorInWords(podSelector)} in ${policyNamespaceInWords(context.policy)}.`
+  const words = `Selects ${formatPodSelector(podSelector)} in ${formatPolicyNamespace(context.policy)}.`
   return [words, describePodMatches(podSelector, context)].filter(Boolean).join(' ')
 }
 
@@ -37,14 +37,14 @@ export function directionHover(context: PolicyContext, directions: readonly Dire
   const isLimited = (direction: Direction) =>
     isolatesDirection(policy, direction) && !rulesForDirection(policy, direction).some(allowsAllTraffic)
   return joinParagraphs(
-    ...directions.map(direction => directionInWords(context, direction)),
-    directions.some(isLimited) ? othersInWords(context) : undefined,
+    ...directions.map(direction => formatDirection(context, direction)),
+    directions.some(isLimited) ? formatOthers(context) : undefined,
     describeIncompleteness(policy),
   )
 }
 
 /** Policies are additive, so others for the same pods can allow more. */
-function othersInWords(context: PolicyContext): string {
+function formatOthers(context: PolicyContext): string {
   const titles = othersOf(context)
   if (titles.length === 0) return 'Traffic that another policy allows is also allowed.'
   return escapeMarkdown(

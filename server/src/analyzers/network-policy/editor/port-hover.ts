@@ -3,12 +3,12 @@ import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import { portNameProblem } from '../../../kubernetes/names.ts'
 import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
 import { protocolOfPort } from '../defaults.ts'
-import { policyPortInWords } from '../explain/trace/port-words.ts'
+import { formatPolicyPort } from '../explain/trace/port-words.ts'
 import type { Direction, NetworkPolicyRule, PolicyPort } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { destinationsOfRule } from '../selected-pods.ts'
 import { formatMatchesInFiles, shortWorkloadTitle, workloadTitle } from './found.ts'
-import { rulePortsInWords } from './peer-words.ts'
+import { formatRulePorts } from './peer-words.ts'
 
 const WHOSE: Readonly<Record<Direction, string>> = {
   Ingress: 'of the selected pods',
@@ -20,16 +20,16 @@ export function portsHover(rule: NetworkPolicyRule): string | undefined {
   const { ports, direction, incomplete } = rule
   if (ports.length === 0) return incomplete ? undefined : '**ports** · empty: all ports and protocols.'
   const or = ports.length > 1 ? ', any one of them is enough (OR)' : ''
-  return `**ports** ${WHOSE[direction]}${or}: ${escapeMarkdown(rulePortsInWords(rule))}`
+  return `**ports** ${WHOSE[direction]}${or}: ${escapeMarkdown(formatRulePorts(rule))}`
 }
 
 /** One port of a rule; undefined if it is not valid. */
 export function portHover(port: PolicyPort, rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
   if (!isPort(port)) return undefined
-  const title = `**${escapeMarkdown(policyPortInWords(port))}** ${WHOSE[rule.direction]}`
+  const title = `**${escapeMarkdown(formatPolicyPort(port))}** ${WHOSE[rule.direction]}`
   const protocol = port.protocol === undefined ? 'The protocol defaults to TCP.' : undefined
   const matchesText = portFound(port, rule, context)
-  return joinParagraphs(title, rangeInWords(port), protocol, matchesText && escapeMarkdown(matchesText))
+  return joinParagraphs(title, formatRange(port), protocol, matchesText && escapeMarkdown(matchesText))
 }
 
 function isPort({ port, endPort }: PolicyPort): boolean {
@@ -40,7 +40,7 @@ function isPort({ port, endPort }: PolicyPort): boolean {
 
 const MAX_PORT = 65535
 
-function rangeInWords({ port, endPort }: PolicyPort): string | undefined {
+function formatRange({ port, endPort }: PolicyPort): string | undefined {
   if (typeof port !== 'number' || endPort === undefined) return undefined
   return `${endPort - port + 1} ports. Not every network plugin supports port ranges.`
 }

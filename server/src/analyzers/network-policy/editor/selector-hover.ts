@@ -7,16 +7,16 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { NetworkPolicyRule, Peer } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { describeNamespaceMatches, describePeerMatches, describePodMatches } from './found.ts'
-import { peerAlternativesInWords, peerHover } from './peer-hover.ts'
-import { selectedPodsInWords } from './policy-hover.ts'
-import { describeLabelCondition, namespaceSelectorInWords, podSelectorInWords } from './selector-words.ts'
+import { formatPeerAlternatives, peerHover } from './peer-hover.ts'
+import { formatSelectedPods } from './policy-hover.ts'
+import { describeLabelCondition, formatNamespaceSelector, formatPodSelector } from './selector-words.ts'
 
 /** spec.podSelector; `rest` is the path inside it. */
 export function podSelectorHover(rest: Path, context: PolicyContext): string {
   const requirement = conditionAt(context.policy.podSelector, rest)
   return requirement
     ? told(describeLabelCondition(requirement), describePodMatches(only(requirement), context))
-    : escapeMarkdown(selectedPodsInWords(context))
+    : escapeMarkdown(formatSelectedPods(context))
 }
 
 /** The podSelector of a peer. */
@@ -53,12 +53,12 @@ export function peerNamespacesHover(
     )
   }
   const pods = podSelector
-    ? `Together with the podSelector: ${podSelectorInWords(podSelector)} in these namespaces (AND).`
+    ? `Together with the podSelector: ${formatPodSelector(podSelector)} in these namespaces (AND).`
     : 'No podSelector: all pods in these namespaces.'
   return joinParagraphs(
-    peerAlternativesInWords(peer, rule),
+    formatPeerAlternatives(peer, rule),
     told(
-      `${capitalize(namespaceSelectorInWords(namespaceSelector))}.`,
+      `${capitalize(formatNamespaceSelector(namespaceSelector))}.`,
       describeNamespaceMatches(namespaceSelector, context),
     ),
     told(pods, describePeerMatches([peer], context)),

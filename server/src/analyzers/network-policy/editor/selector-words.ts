@@ -5,18 +5,18 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { formatShortList, joinShortList, quoteIfNeeded } from '../../quoting.ts'
 
 /** "pods with app=web and a label tier", "every pod" */
-export function podSelectorInWords(selector: LabelSelector): string {
+export function formatPodSelector(selector: LabelSelector): string {
   const wanted = wordsOf(selector)
-  return wanted.length === 0 ? 'every pod' : `pods with ${allInWords(wanted)}`
+  return wanted.length === 0 ? 'every pod' : `pods with ${formatAll(wanted)}`
 }
 
 /** "namespaces with team=ops", "namespace shop", "every namespace" */
-export function namespaceSelectorInWords(selector: LabelSelector): string {
+export function formatNamespaceSelector(selector: LabelSelector): string {
   const [first, ...others] = conditionsOf(selector)
   const names = others.length === 0 && !selector.incomplete ? namespaceNames(first) : undefined
   if (names) return `namespace${names.length > 1 ? 's' : ''} ${joinShortList(names, 'and')}`
   const wanted = wordsOf(selector)
-  return wanted.length === 0 ? 'every namespace' : `namespaces with ${allInWords(wanted)}`
+  return wanted.length === 0 ? 'every namespace' : `namespaces with ${formatAll(wanted)}`
 }
 
 /** One condition on one label, whichever way it is written. */
@@ -36,17 +36,17 @@ const namespaceNames = (condition: LabelCondition | undefined): readonly string[
 /** "…" for conditions that a template fills in. */
 function wordsOf(selector: LabelSelector): string[] {
   const conditions = conditionsOf(selector)
-  const words = conditions.map(conditionInWords)
+  const words = conditions.map(formatCondition)
   return selector.incomplete && !conditions.some(isTemplated) ? [...words, '…'] : words
 }
 
 const isTemplated = ({ key, operator, values }: LabelCondition): boolean =>
   [key, operator, ...values].some(hasPlaceholder)
 
-const allInWords = (wanted: readonly string[]): string => shortenList(wanted, PHRASES_LIMIT).join(' and ')
+const formatAll = (wanted: readonly string[]): string => shortenList(wanted, PHRASES_LIMIT).join(' and ')
 
 /** Follows the word "with". */
-function conditionInWords({ key, operator, values }: LabelCondition): string {
+function formatCondition({ key, operator, values }: LabelCondition): string {
   const label = quoteIfNeeded(key)
   switch (operator) {
     case 'In':

@@ -87,7 +87,7 @@ export const createEqualsRequirement = (key: string, value: string): SelectorReq
   incomplete: false,
 })
 
-function neededInWords({ key, operator, values }: SelectorRequirement): string {
+function formatNeeded({ key, operator, values }: SelectorRequirement): string {
   if (operator === 'In') return `${key}=${values[0] ?? ''}`
   if (operator === 'NotIn') return `no ${key}=${values[0] ?? ''}`
   return operator === 'Exists' ? `a label ${quoteValue(key)}` : `no label ${quoteValue(key)}`
@@ -96,6 +96,6 @@ function neededInWords({ key, operator, values }: SelectorRequirement): string {
 type Requirements = readonly SelectorRequirement[]
 
 function conditionOn({ title }: Labeled, needed: Requirements, isAsWritten: boolean): Condition {
-  const holds = () => `${title} has ${needed.map(neededInWords).join(', ')}`
+  const holds = () => `${title} has ${needed.map(formatNeeded).join(', ')}`
   return { on: `the labels of ${title}`, holds, isAsWritten }
 }

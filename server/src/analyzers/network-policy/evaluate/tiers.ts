@@ -89,7 +89,7 @@ function firstMatches(matches: readonly Match[], ports: PortSet<never>): Match[]
   })
 }
 
-export const policyOrderInWords = (indexed: IndexedPolicy): string =>
+export const formatPolicyOrder = (indexed: IndexedPolicy): string =>
   `the order of the policies with priority ${priorityOfPolicy(indexed)} in the ${indexed.tier} tier`
 
 function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
@@ -98,7 +98,7 @@ function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
     otherMatch => policyOf(otherMatch) !== matchPolicy && otherMatch.reasons[0]?.action !== match.reasons[0]?.action,
   )
   return withCondition([match], unionOfPorts(rivals), () =>
-    holdsOnlyIf(policyOrderInWords(matchPolicy), `the network plugin applies ${matchPolicy.title} first`, true),
+    holdsOnlyIf(formatPolicyOrder(matchPolicy), `the network plugin applies ${matchPolicy.title} first`, true),
   )
 }
 

@@ -2,7 +2,7 @@
 
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { joinPortRanges, portRangesInWords } from '../../port-ranges.ts'
+import { formatPortRanges, joinPortRanges } from '../../port-ranges.ts'
 import { apiServerPorts, isApiServer } from '../api-server.ts'
 import { applyMeshTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
 import { uncertainPorts } from '../evaluate/decision.ts'
@@ -55,8 +55,8 @@ export function evaluateAnyPort(
   const example = (intersectPorts(declared, telling)[0] ?? telling[0]) as PortRange<unknown>
   const evaluated = at(example)
   const shown = allowed.length > 0 ? allowed : uncertain.length > 0 ? uncertain : candidates
-  const examplePortText = portRangesInWords([{ ...example, last: example.first }])
-  const shownPortsText = portRangesInWords(shown)
+  const examplePortText = formatPortRanges([{ ...example, last: example.first }])
+  const shownPortsText = formatPortRanges(shown)
   const isRepresentative = shownPortsText === examplePortText || (isUniform && evaluated.outcome.allowed !== 'depends')
   const isOpen = allowed.length === 0 && uncertain.length > 0
   const notes = isOpen
@@ -67,7 +67,7 @@ export function evaluateAnyPort(
         ...(subtractPorts(candidates, shown).length > 0 ? ['Other ports are denied'] : []),
       ]
     : uncertain.length > 0
-      ? [`The answer is open for ${portRangesInWords(uncertain)}`]
+      ? [`The answer is open for ${formatPortRanges(uncertain)}`]
       : []
   if (!isOpen && allowed.length === 0 && !hasEveryPort(shown)) notes.push(`The answer is for ${shownPortsText}`)
   if (!isOpen && !isRepresentative) notes.push(`The reason is for ${examplePortText}, as an example`)

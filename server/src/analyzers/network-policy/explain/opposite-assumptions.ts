@@ -3,9 +3,9 @@ import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { searchScopeInWords } from '../../../cluster/gap.ts'
+import { formatSearchScope } from '../../../cluster/gap.ts'
 import { type LabelSelector, type Labels, selectsLabels } from '../../../objects/selectors.ts'
-import { portRangesInWords } from '../../port-ranges.ts'
+import { formatPortRanges } from '../../port-ranges.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { addressesOfEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import type { PolicyApi } from '../kinds.ts'
@@ -37,7 +37,7 @@ export function describeOppositeVerdicts(
   const findChangedVerdict: FindChangedVerdict = adjustPod => {
     const { outcome } = reevaluate(adjustPod)
     const isChanged = outcome.allowed !== 'depends' && outcome.allowed !== evaluated.outcome.allowed
-    return isChanged ? definiteOutcomeInWords(outcome) : undefined
+    return isChanged ? formatDefiniteOutcome(outcome) : undefined
   }
   const candidates = listLabelCandidates(evaluated)
   const tried = candidates.slice(0, INPUT_LIMITS.alternatives)
@@ -50,9 +50,9 @@ export function describeOppositeVerdicts(
   }
 }
 
-function definiteOutcomeInWords({ allowed, ports }: ConnectionOutcome): string {
+function formatDefiniteOutcome({ allowed, ports }: ConnectionOutcome): string {
   if (!allowed) return 'denied'
-  return ports ? `allowed on ${portRangesInWords(ports)}` : 'allowed'
+  return ports ? `allowed on ${formatPortRanges(ports)}` : 'allowed'
 }
 
 /** Words the verdict with a plugin that compares ipBlocks with pods, if it is allowed whatever their addresses are. */
@@ -88,7 +88,7 @@ function describeLabeledNamespace(
       pod.namespace === namespace && pod.isNamespaceAssumed ? { ...pod, namespaceLabels: labels } : pod,
     )
     if (verdict)
-      return `With ${title}: ${verdict} (${quoteIfNeeded(namespace)} is not in ${searchScopeInWords(cluster, ['Namespace'])})`
+      return `With ${title}: ${verdict} (${quoteIfNeeded(namespace)} is not in ${formatSearchScope(cluster, ['Namespace'])})`
   }
   return undefined
 }

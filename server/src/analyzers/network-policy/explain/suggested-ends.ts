@@ -57,7 +57,7 @@ export function suggestConnections(
     const [from = connection.from, to = connection.to] = placed
     return {
       connection: { ...connection, from, to },
-      condition: candidatesInWords(placed.filter((_, i) => isAmbiguous(homes[i]))),
+      condition: formatCandidates(placed.filter((_, i) => isAmbiguous(homes[i]))),
       assumptions: [connection.from, connection.to].flatMap((written, i) =>
         isAmbiguous(homes[i]) ? [] : (describeReading(written, placed[i] ?? written) ?? []),
       ),
@@ -70,23 +70,23 @@ function describeReading(written: End, placed: End): string | undefined {
   const { namespace = FILES_NAMESPACE } = placed
   if (namespace === FILES_NAMESPACE) return undefined
   const name = nameOf(written)
-  if (name === undefined) return `${labelsInWords(written)} is assumed to be in namespace ${namespace}`
+  if (name === undefined) return `${formatLabelsPhrase(written)} is assumed to be in namespace ${namespace}`
   const isNamespace = name === namespace && nameOf(placed) !== name
   return isNamespace ? `${name} is a namespace, and is read as ${namespace}/${nameOf(placed)}` : undefined
 }
 
 const isAmbiguous = (homes: readonly string[] = []): boolean => homes.length > 1
 
-function candidatesInWords(placed: readonly End[]): string {
+function formatCandidates(placed: readonly End[]): string {
   const named = groupBy(placed, end => ('namespace' in end && end.namespace) || '')
   const parts = Array.from(named, ([namespace, ends]) => {
-    const names = ends.map(end => nameOf(end) ?? labelsInWords(end))
+    const names = ends.map(end => nameOf(end) ?? formatLabelsPhrase(end))
     return `${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} in ${formatNamespaceName(namespace)}`
   })
   return listAnd(parts)
 }
 
-function labelsInWords(end: End): string {
+function formatLabelsPhrase(end: End): string {
   const labels = ('podLabels' in end && end.podLabels) || {}
   return `(${formatLabels(new Map(Object.entries(labels)))})`
 }

@@ -31,7 +31,7 @@ export function selectWorkloadFixes({ path, matchExpressions }: LabelSelector, w
 }
 
 /** '"app: web", "tier: front"', or "no labels". */
-export const labelsInWords = (labels: readonly Label[]): string =>
+export const formatLabelsPhrase = (labels: readonly Label[]): string =>
   labels.length === 0
     ? 'no labels'
     : formatShortList(

@@ -3,13 +3,13 @@ import { formatIpRange, type IpRange } from '../../../kubernetes/ip-ranges.ts'
 import { formatShortList, unquoted } from '../../quoting.ts'
 
 /** "any address", "10.0.0.0/8", "any IPv4 address but 10.0.0.0/8", "10.0.0.1, 10.0.0.3 and 7 more". */
-export function addressesInWords(ranges: readonly IpRange[]): string {
+export function formatAddresses(ranges: readonly IpRange[]): string {
   const [v4, v6] = [4, 6].map(family => coverOf(ranges.filter(range => range.family === family)))
   if (v4?.every && v6?.every) return withGaps('any address', [...v4.gaps, ...v6.gaps])
-  return [v4, v6].flatMap(cover => (cover ? [coverInWords(cover)] : [])).join(', ')
+  return [v4, v6].flatMap(cover => (cover ? [formatCover(cover)] : [])).join(', ')
 }
 
-/** Whether `addressesInWords` names a range with exceptions. */
+/** Whether `formatAddresses` names a range with exceptions. */
 export function hasAddressExceptions(ranges: readonly IpRange[]): boolean {
   const covers = [4, 6].map(family => coverOf(ranges.filter(range => range.family === family)))
   const isEveryAddress = covers.every(cover => cover?.every)
@@ -48,20 +48,20 @@ function gapsIn({ family, first, last }: IpRange, ranges: readonly IpRange[]): I
 const isShorterByGaps = ({ ranges, gaps }: Cover): boolean => costOf(ranges) > costOf(gaps)
 
 /** Described by the gaps if that is shorter. */
-function coverInWords(cover: Cover): string {
+function formatCover(cover: Cover): string {
   const { ranges, network, every, gaps } = cover
-  if (!isShorterByGaps(cover)) return formatShortList(ranges.map(rangeInWords), unquoted)
-  return withGaps(every ? `any IPv${network.family} address` : rangeInWords(network), gaps)
+  if (!isShorterByGaps(cover)) return formatShortList(ranges.map(formatRange), unquoted)
+  return withGaps(every ? `any IPv${network.family} address` : formatRange(network), gaps)
 }
 
 const costOf = (ranges: readonly IpRange[]): number =>
   ranges.reduce((cost, range) => cost + (prefixOf(range) === undefined ? 2 : 1), 0)
 
 const withGaps = (whole: string, gaps: readonly IpRange[]): string =>
-  gaps.length === 0 ? whole : `${whole} but ${formatShortList(gaps.map(rangeInWords), unquoted)}`
+  gaps.length === 0 ? whole : `${whole} but ${formatShortList(gaps.map(formatRange), unquoted)}`
 
 /** In CIDR notation if the range is a network. */
-function rangeInWords(range: IpRange): string {
+function formatRange(range: IpRange): string {
   const prefix = prefixOf(range)
   const isOne = range.first === range.last
   return prefix === undefined || isOne

@@ -7,7 +7,7 @@ import type { Evaluator } from '../evaluate/evaluator.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
 import { type AddressGroup, groupAddressesByRules } from './address-groups.ts'
-import { addressesInWords } from './address-words.ts'
+import { formatAddresses } from './address-words.ts'
 import type { PodClass } from './pod-classes.ts'
 import type { Sides } from './sides.ts'
 import { isCertainDenial, type VerdictNumbers } from './verdicts.ts'
@@ -77,8 +77,7 @@ function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClas
   const examples = new Map<string, Endpoint>()
   const describe = ({ ranges, isMatched, example }: AddressGroup, i: number): Addresses => ({
     title:
-      example.title ||
-      (!isMatched && i > 0 && ranges[0]?.family === 4 ? 'any other address' : addressesInWords(ranges)),
+      example.title || (!isMatched && i > 0 && ranges[0]?.family === 4 ? 'any other address' : formatAddresses(ranges)),
     ranges: ranges.map(formatIpRange),
     example: getOrAdd(
       examples,

@@ -4,7 +4,7 @@ import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import { holdsAsWritten } from '../../truth.ts'
-import { namespaceSelectorInWords, podSelectorInWords } from '../editor/selector-words.ts'
+import { formatNamespaceSelector, formatPodSelector } from '../editor/selector-words.ts'
 import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import { CLUSTER_WIDE, type IndexedPolicy, type PolicyIndex } from '../evaluate/policies.ts'
@@ -78,8 +78,8 @@ export function createPodForPeer(
     : new Map([[NAMESPACE_NAME_LABEL, policyNamespace]])
   const labels = podSelector ? minimalLabelsForSelector(podSelector) : new Map<string, string>()
   const namespace = namespaceLabels.get(NAMESPACE_NAME_LABEL) ?? ''
-  const pods = podSelector ? podSelectorInWords(podSelector) : 'every pod'
-  const place = namespaceSelector ? namespaceSelectorInWords(namespaceSelector) : displayText(namespace)
+  const pods = podSelector ? formatPodSelector(podSelector) : 'every pod'
+  const place = namespaceSelector ? formatNamespaceSelector(namespaceSelector) : displayText(namespace)
   return {
     ...createPodEndpoint({ namespace, namespaceLabels, labels, ports: [] }),
     title: place === FILES_NAMESPACE ? `${pods} in the policy's namespace` : `${pods} in ${place}`,

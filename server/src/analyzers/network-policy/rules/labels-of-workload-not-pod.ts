@@ -4,7 +4,7 @@ import { defineRule } from '../../rule.ts'
 import { diagnosePeer } from '../diagnosis/peer.ts'
 import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
 import { networkPolicyExample, WEB_TARGET } from '../lint/example.ts'
-import { labelsInWords, selectWorkloadFixes } from '../lint/selector-fixes.ts'
+import { formatLabelsPhrase, selectWorkloadFixes } from '../lint/selector-fixes.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -51,7 +51,7 @@ ingress:
     ]) {
       if (!selector || mistake?.type !== 'owner') continue
       const { workload } = mistake
-      const data = { kind: workload.kind, name: workload.name, labels: labelsInWords([...workload.labels]) }
+      const data = { kind: workload.kind, name: workload.name, labels: formatLabelsPhrase([...workload.labels]) }
       report('owner', atKey(selector.path), data, { fixes: selectWorkloadFixes(selector, workload) })
     }
   },

@@ -10,9 +10,9 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
 import type { ExplainContext } from '../../context.ts'
-import { formatSubjectName, permissionsInWords } from '../../granted-rule.ts'
+import { formatPermissions, formatSubjectName } from '../../granted-rule.ts'
 import { type Obstacle, type Remedy, zipAlternatives } from '../../remedy.ts'
-import { listNameMistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
+import { formatUnknownNames, listNameMistakeReasons } from '../../unknown-names.ts'
 import { indexUnguardedRbac } from '../deployed-index.ts'
 import { joinGrantedRules } from '../diff/join-rules.ts'
 import { describeDanger, findUncoveredPermissions, toSingleRule } from '../diff/single-permissions.ts'
@@ -64,7 +64,7 @@ export function findPermissionObstacle(
   const obstacle = { key: `${user} ${namespace}`, requests: needs.map(({ request }) => request), remedies: [] }
   if (user === undefined || user === DEFAULT_USER) return { ...obstacle, reason: NO_USER }
   const unknown = findUnknownAccount(user, index, context.cluster)
-  if (listNameMistakeReasons(unknown).length > 0) return { ...obstacle, reason: unknownNamesInWords(unknown) }
+  if (listNameMistakeReasons(unknown).length > 0) return { ...obstacle, reason: formatUnknownNames(unknown) }
 
   const grantee = { user, groups: first.permission.groups, namespace, index }
   const grant = createGrant(grantee, context)
@@ -195,7 +195,7 @@ function createGrant(grantee: Grantee, context: ExplainContext): Grant {
     index.bindingsOf(role).some(binding => binding.namespace === grantee.namespace) ? grantee.namespace : ''
 
   function inRoles(extensions: readonly Extension[]): Remedy[] {
-    const additions = extensions.map(({ role, rules }) => `${rulesInWords(rules)} to ${role.title}`)
+    const additions = extensions.map(({ role, rules }) => `${formatRules(rules)} to ${role.title}`)
     const namespace = extensions.some(({ role }) => scopeOf(role) === '') ? '' : grantee.namespace
     const title = `Add ${listAnd(additions)}${namespace === grantee.namespace ? '' : ' (for all namespaces)'}`
     const described = describe(
@@ -208,18 +208,18 @@ function createGrant(grantee: Grantee, context: ExplainContext): Grant {
     return zipAlternatives(ways).map(edits => ({ title, edits, ...described }))
   }
   const inNewRole = (rules: readonly GrantedRule[], namespace = grantee.namespace): Remedy => ({
-    ...buildNewRoleRemedy(rules, rulesInWords(rules), { ...grantee, namespace }, context),
+    ...buildNewRoleRemedy(rules, formatRules(rules), { ...grantee, namespace }, context),
     ...describe(rules, namespace),
   })
   const byCorrection = ({ role, title, changes, granted }: RuleCorrection): Remedy => ({
-    title: `${title}. This grants ${permissionsInWords(granted)}${scopeOf(role) === grantee.namespace ? '' : ' (for all namespaces)'}`,
+    title: `${title}. This grants ${formatPermissions(granted)}${scopeOf(role) === grantee.namespace ? '' : ' (for all namespaces)'}`,
     edits: [{ object: role.object, changes, addedRules: [granted], replacesEntries: true }],
     ...describe([granted], scopeOf(role)),
   })
   return { inRoles, inNewRole, byCorrection, describe }
 }
 
-const rulesInWords = (rules: readonly GrantedRule[]): string => listAnd(rules.map(permissionsInWords))
+const formatRules = (rules: readonly GrantedRule[]): string => listAnd(rules.map(formatPermissions))
 
 const hasWildcard = ({ resourceNames, ...lists }: GrantedRule): boolean =>
   Object.values(lists).some(items => items.some(item => item.includes('*')))

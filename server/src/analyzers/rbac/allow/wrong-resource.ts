@@ -3,7 +3,7 @@
 import type { GrantedRule } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { quotedAnd } from '../../../base/wording.ts'
-import { apiGroupInWords, findGroupAbsence } from '../../../kubernetes/api-groups.ts'
+import { findGroupAbsence, formatApiGroupPhrase } from '../../../kubernetes/api-groups.ts'
 import type { GroupResource } from '../../../kubernetes/resource-table.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
@@ -102,7 +102,7 @@ function correctRule(
   const written = items.map(({ item }) => item)
   const meant = items.map(item => item.to.resource)
   const action = isMove
-    ? `Use ${apiGroupInWords(to.group)} for ${quotedAnd(meant)}`
+    ? `Use ${formatApiGroupPhrase(to.group)} for ${quotedAnd(meant)}`
     : `Change ${quotedAnd(written)} to ${quotedAnd(meant)}`
   return {
     role,

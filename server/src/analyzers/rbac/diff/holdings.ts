@@ -9,7 +9,7 @@ import { canDifferFromText } from '../../../objects/object.ts'
 import { USER_FACING_ROLES } from '../default-roles.ts'
 import { namespaceOfRbacObject, userOfAccountSubject } from '../defaults.ts'
 import { distinctRoleRules } from '../distinct-rules.ts'
-import { unknownRoleInWords } from '../explain/trace/binding-step.ts'
+import { formatUnknownRole } from '../explain/trace/binding-step.ts'
 import type { PolicyRule } from '../model.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
@@ -91,7 +91,7 @@ export function indexHoldingsByNamespace(holdings: readonly Holding[]): (namespa
 export function describeHoldingGaps({ given, bound, condition }: Holding): string[] {
   if (bound) return given.complete ? [] : [unknownGrantReason({ ...bound, given })]
   const hasGap = condition === undefined ? given.isCut : !given.complete
-  return hasGap ? [`the rules of ${given.title}, ${unknownRoleInWords(given)}`] : []
+  return hasGap ? [`the rules of ${given.title}, ${formatUnknownRole(given)}`] : []
 }
 
 /** Leaves out each holding that grants the same role in the same namespace as an earlier one, and is as certain. */

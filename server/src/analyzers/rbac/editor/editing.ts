@@ -9,7 +9,7 @@ import { namespaceOfRbacObject } from '../defaults.ts'
 import { indexOtherRbacObjects } from '../deployed-index.ts'
 import { type AnyBinding, type AnyRole, isBindingModel, isRoleModel } from '../model.ts'
 import { findAnnotationEditing } from '../sdewan/editor/in-annotation.ts'
-import { roleRuleInWords, subjectInWords } from '../words.ts'
+import { formatRoleRule, formatSubject } from '../words.ts'
 import { suggestBindingValues } from './binding-values.ts'
 import type { EditedRule } from './edited-rule.ts'
 import { listRbacExampleRequests } from './examples.ts'
@@ -48,7 +48,7 @@ function outline(object: KubernetesObject, context: CheckContext): Outline[] {
 
 const rulesOf = ({ rules }: AnyRole): Outline[] =>
   rules.map(rule => ({
-    name: `${rule.index + 1} · ${roleRuleInWords(rule)}`,
+    name: `${rule.index + 1} · ${formatRoleRule(rule)}`,
     at: atEntry(rule.path),
     selection: atKey([...rule.path, 'verbs']),
     children: [],
@@ -66,7 +66,7 @@ function subjectOutline(binding: AnyBinding): Outline[] {
       ]
     : []
   const bound = subjects.map(subject => ({
-    name: `to ${subjectInWords(subject, namespaceOfRbacObject(binding))}`,
+    name: `to ${formatSubject(subject, namespaceOfRbacObject(binding))}`,
     path: subject.path,
     key: 'name',
   }))

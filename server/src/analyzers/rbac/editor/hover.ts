@@ -25,9 +25,9 @@ import {
 import { type GrantedRole, type RbacIndex, toLocatedObject } from '../rbac-index.ts'
 import { bucketNameHover } from '../sdewan/editor/annotation-hover.ts'
 import { readUnguardedRbac } from './read-one.ts'
-import { bindingHover, grantedRoleInWords, roleHover, roleRuleHover } from './role-hover.ts'
+import { bindingHover, formatGrantedRole, roleHover, roleRuleHover } from './role-hover.ts'
 import { serviceAccountHover, subjectHover } from './subject-hover.ts'
-import { requestKindOfRoleRule, specialVerbInWords } from './verbs-for.ts'
+import { formatSpecialVerb, requestKindOfRoleRule } from './verbs-for.ts'
 
 type HoverText = string | undefined
 
@@ -91,7 +91,7 @@ function inBinding(
 }
 
 const roleRefHover = (given: GrantedRole, index: RbacIndex): string =>
-  given.role ? roleHover(given.role, index) : grantedRoleInWords(given)
+  given.role ? roleHover(given.role, index) : formatGrantedRole(given)
 
 /** The meaning of an entry in one of a rule's lists; undefined if a template fills it in. */
 function ruleValueHover(
@@ -105,11 +105,11 @@ function ruleValueHover(
   if (text === undefined || hasPlaceholder(text)) return undefined
   switch (list) {
     case 'verbs':
-      return verbHover(text, requestKindOfRoleRule(rule), specialVerbInWords(text))
+      return verbHover(text, requestKindOfRoleRule(rule), formatSpecialVerb(text))
     case 'apiGroups':
       return apiGroupHover(text, version, ROLE_FORM)
     case 'resources':
-      return joinParagraphs(resourceHover(text, rule.apiGroups, ROLE_FORM, version), lostInWords(text, rule, role))
+      return joinParagraphs(resourceHover(text, rule.apiGroups, ROLE_FORM, version), formatLost(text, rule, role))
     case 'nonResourceURLs':
       return urlHover(text, version)
     default:
@@ -122,7 +122,7 @@ const LISTS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceU
 const isList = (list: string): list is (typeof LISTS)[number] => LISTS.some(listName => listName === list)
 
 /** A Role only covers namespaced resources, and get, update, patch and delete of its own namespace. */
-function lostInWords(item: string, rule: PolicyRule, role: AnyRole): string | undefined {
+function formatLost(item: string, rule: PolicyRule, role: AnyRole): string | undefined {
   return role.kind === 'Role' && withoutSubresource(item) !== 'namespaces' && isClusterScopedItem(rule, item)
     ? 'Cluster-scoped, so a Role cannot grant it. Use a ClusterRole and a ClusterRoleBinding.'
     : undefined

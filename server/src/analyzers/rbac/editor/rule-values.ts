@@ -17,7 +17,7 @@ import { bucketResources, resolveBucketNames } from '../sdewan/names.ts'
 import { DEFAULT_ROLES } from './binding-values.ts'
 import type { EditedRule } from './edited-rule.ts'
 import { suggestRoleResources } from './resource-values.ts'
-import { listSupportedVerbs, requestKindOfRoleRule, specialVerbInWords } from './verbs-for.ts'
+import { formatSpecialVerb, listSupportedVerbs, requestKindOfRoleRule } from './verbs-for.ts'
 
 /** Suggests values for an item in one of a rule's lists. */
 export function suggestRoleRuleValues(list: string, asked: EditedRule): ValueSuggestion[] {
@@ -25,7 +25,7 @@ export function suggestRoleRuleValues(list: string, asked: EditedRule): ValueSug
   switch (list) {
     case 'verbs':
       return listSupportedVerbs(rule, isWhole, context.version).map(verb =>
-        verbSuggestion(verb, requestKindOfRoleRule(rule), specialVerbInWords(verb)),
+        verbSuggestion(verb, requestKindOfRoleRule(rule), formatSpecialVerb(verb)),
       )
     case 'apiGroups':
       return groupValues(asked)

@@ -3,12 +3,12 @@ import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdo
 import { formatMore } from '../../../base/wording.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { groupMembersInWords, wellKnownUserInWords } from '../../access-lists/editor/identity-words.ts'
+import { formatGroupMembers, formatWellKnownUser } from '../../access-lists/editor/identity-words.ts'
 import { userOfAccountSubject } from '../defaults.ts'
 import type { IndexedBinding, Subject } from '../model.ts'
 import { collectGrants, type Granted } from '../permissions/grants.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { roleRuleInWords, subjectInWords } from '../words.ts'
+import { formatRoleRule, formatSubject } from '../words.ts'
 
 /** Who a subject is, and all its permissions in the files. */
 export function subjectHover(
@@ -19,15 +19,15 @@ export function subjectHover(
 ): string | undefined {
   const { kind, name } = subject
   if (name === '' || hasPlaceholder(name)) return undefined
-  const title = subjectInWords(subject, binding.namespace)
+  const title = formatSubject(subject, binding.namespace)
   if (kind === 'Group')
     return permissionsHover(
       title,
-      groupMembersInWords(name),
+      formatGroupMembers(name),
       known(collectGrants(undefined, [name], index), hasDeployed),
     )
   if (kind !== 'ServiceAccount')
-    return permissionsHover(title, wellKnownUserInWords(name), grantsOfUser(name, index, hasDeployed))
+    return permissionsHover(title, formatWellKnownUser(name), grantsOfUser(name, index, hasDeployed))
   const user = userOfAccountSubject(subject, binding.model)
   return user === undefined ? undefined : serviceAccountHover(title, user, index, hasDeployed)
 }
@@ -48,7 +48,7 @@ const known = ({ unknown, ...granted }: Granted, hasDeployed: boolean): Granted 
 function permissionsHover(title: string, who: string | undefined, { rules, leftOut, unknown }: Granted): string {
   const lines = rules.slice(0, DISPLAY_LIMITS.items).map(({ effective, binding }) => {
     const where = binding.namespace === '' ? '' : `in ${binding.namespace}: `
-    return `- ${escapeMarkdown(`${where}${roleRuleInWords(effective.rule)} (${binding.title})`)}`
+    return `- ${escapeMarkdown(`${where}${formatRoleRule(effective.rule)} (${binding.title})`)}`
   })
   const hidden = rules.length + leftOut - lines.length
   const more = rules.length > lines.length ? [`- and ${formatMore(hidden)}`] : []

@@ -1,4 +1,4 @@
-import { countInWords, formatMore } from '../../../base/wording.ts'
+import { formatQuantity, formatMore } from '../../../base/wording.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
@@ -10,7 +10,7 @@ import { type AnyRole, isBindingModel, isRoleModel, type LocatedObject, type Ser
 import { type RbacIndex, toLocatedObject } from '../rbac-index.ts'
 import { readGuardedObject } from '../sdewan/guarded-object.ts'
 import { resolveBucketNames, suggestPlural } from '../sdewan/names.ts'
-import { roleRuleInWords, subjectInWords } from '../words.ts'
+import { formatRoleRule, formatSubject } from '../words.ts'
 import { readUnguardedRbac } from './read-one.ts'
 
 /** Prefers what other objects contribute, because the reader cannot see that in this one. */
@@ -29,7 +29,7 @@ export const summarizeRbacObject: Editing['summary'] = (object, context) => {
   const { title, complete, rules } = index.roleOf({ ...placed, model })
   const [first] = rules
   if (!first || !complete) return `Grants ${title}`
-  return `Grants ${roleRuleInWords(first.rule)}${rules.length > 1 ? `, and ${formatMore(rules.length - 1, 'rule')}` : ''}`
+  return `Grants ${formatRoleRule(first.rule)}${rules.length > 1 ? `, and ${formatMore(rules.length - 1, 'rule')}` : ''}`
 }
 
 function roleSummary(role: LocatedObject<AnyRole>, index: RbacIndex): string | undefined {
@@ -40,9 +40,9 @@ function roleSummary(role: LocatedObject<AnyRole>, index: RbacIndex): string | u
       index.bindings.map(({ model }) => model.roleRef),
     )
   const subjects = bindings.flatMap(({ model, namespace }) =>
-    model.subjects.map(subject => subjectInWords(subject, namespace)),
+    model.subjects.map(subject => formatSubject(subject, namespace)),
   )
-  return `Used by ${countInWords(bindings.length, 'binding')}${subjects.length > 0 ? `, for ${listed(subjects)}` : ''}`
+  return `Used by ${formatQuantity(bindings.length, 'binding')}${subjects.length > 0 ? `, for ${listed(subjects)}` : ''}`
 }
 
 function accountSummary(account: ServiceAccount, index: RbacIndex): string | undefined {

@@ -26,7 +26,7 @@ export const requestKindOfRoleRule = ({ nonResourceURLs }: PolicyRule): RequestK
   nonResourceURLs.length > 0 ? 'url' : 'resource'
 
 /** The meaning of "*" and of verbs that only authorizers use; undefined for any other verb. */
-export function specialVerbInWords(verb: string): string | undefined {
+export function formatSpecialVerb(verb: string): string | undefined {
   if (verb === '*') return 'All verbs, including future ones.'
   const known = specialVerbs.find(specialVerb => specialVerb.verb === verb)
   if (!known) return undefined

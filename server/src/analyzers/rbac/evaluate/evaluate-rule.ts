@@ -1,6 +1,6 @@
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { joinSubresource } from '../../../kubernetes/resources.ts'
-import { namelessRequestInWords, type RequestAttributes } from '../../../request/normalize.ts'
+import { formatNamelessRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { type PolicyRule, type RuleList, ruleItemPath } from '../model.ts'
 import { matchesRuleItem, matchRuleList, roleRuleAllows, selectRuleLists } from './match.ts'
@@ -58,7 +58,7 @@ function hadOf(list: RuleList, request: RequestAttributes): string {
 function causeOf(rule: PolicyRule, list: RuleList, request: RequestAttributes): MismatchCause {
   const wanted = rule[list]
   if (list === 'resourceNames')
-    return request.name === '' ? { type: 'nameless', why: namelessRequestInWords(request) } : { type: 'plain' }
+    return request.name === '' ? { type: 'nameless', why: formatNamelessRequest(request) } : { type: 'plain' }
   if (wanted.length === 0 && !rule.incomplete && list !== 'verbs') return { type: 'other-scope' }
   const had = hadOf(list, request)
   const cased = wanted.find(item => item.toLowerCase() === had.toLowerCase())

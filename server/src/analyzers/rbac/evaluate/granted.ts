@@ -40,18 +40,18 @@ export function resolveGrantedRules(
   if (name === '') return anything('the rules of the selected roles')
   const role = index.resolve({ kind: request.resource === 'roles' ? 'Role' : 'ClusterRole', name }, request.namespace)
   const model = (role.role ?? index.defaults.get(role.title))?.model
-  if (!model && !role.complete) return anything(`the rules of ${role.title}, ${absentRulesInWords(role)}`)
+  if (!model && !role.complete) return anything(`the rules of ${role.title}, ${formatAbsentRules(role)}`)
   const selectors = model?.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
   return selectors.length > 0 ? { rules: EVERYTHING, gaps: [] } : rulesOf(role)
 }
 
-export const absentRulesInWords = ({ isUnread }: GrantedRole): string =>
+export const formatAbsentRules = ({ isUnread }: GrantedRole): string =>
   isUnread ? 'which are not readable in this context' : 'which are not in these files'
 
 function rulesOf(given: GrantedRole): Granted {
   const { role, isDefault, complete, title, rules } = given
   const isFound = role !== undefined || isDefault
   if (complete && !isFound) return { rules: [], gaps: [], absentRole: title }
-  const gap = isFound ? 'which are not all known' : absentRulesInWords(given)
+  const gap = isFound ? 'which are not all known' : formatAbsentRules(given)
   return { rules: rules.map(({ rule }) => rule), gaps: complete ? [] : [`the rules of ${title}, ${gap}`] }
 }

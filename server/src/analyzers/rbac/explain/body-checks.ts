@@ -11,7 +11,7 @@ import { formatResource } from '../../../request/format-request.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../explanation.ts'
-import { grantedVerbsInWords, permissionTargetInWords } from '../../permission-words.ts'
+import { formatGrantedVerbs, formatPermissionTarget } from '../../permission-words.ts'
 import { joinShortList, quoteIfNeeded } from '../../quoting.ts'
 import { listOwnerPermissions, listSignerPermissions } from '../evaluate/admission.ts'
 import { authorize, evaluateBindings } from '../evaluate/decide.ts'
@@ -20,7 +20,7 @@ import { roleRuleAllows } from '../evaluate/match.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { describeBindingUncertainty } from './trace/binding-step.ts'
 import { buildRbacTrace } from './trace/trace.ts'
-import { rbacDecisionInWords } from './trace/verdict.ts'
+import { formatRbacDecision } from './trace/verdict.ts'
 
 /** An answer that replaces that of RBAC, or else sentences to add to it. */
 export function checkRequestBody(
@@ -58,15 +58,15 @@ function explainEscalation(
   object: KubernetesObject,
 ): ExplanationDraft {
   const user = quoteIfNeeded(bypass.user ?? '')
-  const byTarget = [...groupBy(missing, targetInWords).values()]
+  const byTarget = [...groupBy(missing, formatTarget).values()]
   const { shown, more } = cutList(byTarget, { most: DISPLAY_LIMITS.names })
-  const lacks = [...shown.map(neededRequestsInWords), ...(more === undefined ? [] : [`and ${more}`])].join('; ')
+  const lacks = [...shown.map(formatNeededRequests), ...(more === undefined ? [] : [`and ${more}`])].join('; ')
   const limit = `${user} can only grant permissions that they have`
-  const instead = bypass.verb === 'bind' && bypass.name === '' ? 'bind on the role' : neededRequestsInWords([bypass])
+  const instead = bypass.verb === 'bind' && bypass.name === '' ? 'bind on the role' : formatNeededRequests([bypass])
   const create = bypass.verb === 'bind' ? `Create it first, or grant ${instead}` : 'Create it first'
   const [first] = missing
   const why = (asked: RequestAttributes) =>
-    `For ${neededRequestsInWords([asked])}: ${rbacDecisionInWords(authorize(asked, index), asked).text}`
+    `For ${formatNeededRequests([asked])}: ${formatRbacDecision(authorize(asked, index), asked).text}`
   const denial = absentRole
     ? { text: `${absentRole} does not exist`, notes: [create] }
     : { text: limit, notes: [`${user} lacks ${lacks}`, `Grant these, or ${instead}`] }
@@ -97,7 +97,7 @@ function checkSigner(
     ...(signers.length > 0 ? [`whether the signerName is ${joinShortList([...new Set(signers)], 'or')}`] : []),
     ...new Set(bindings.filter(({ answer }) => answer !== false).map(describeBindingUncertainty)),
   ]
-  const needs = `${quoteIfNeeded(request.user ?? '')} also needs ${neededRequestsInWords([asked])}`
+  const needs = `${quoteIfNeeded(request.user ?? '')} also needs ${formatNeededRequests([asked])}`
   const limit = signerName ? needs : `${needs} for the signerName of the request`
   return answerOf(object, dependsOn, index, {
     limit,
@@ -112,7 +112,7 @@ function checkOwners(request: RequestAttributes, body: RequestBody, index: RbacI
   const missing = listOwnerPermissions(request, body).filter(asked => !authorize(asked, index).allowed)
   if (missing.length === 0) return []
   const change = request.verb === 'create' ? '' : ' and the ownerReferences change'
-  const needs = listAnd([...new Set(missing.map(asked => neededRequestsInWords([asked])))])
+  const needs = listAnd([...new Set(missing.map(asked => formatNeededRequests([asked])))])
   const user = quoteIfNeeded(request.user ?? '')
   return [`If the admission plugin OwnerReferencesPermissionEnforcement is on${change}, ${user} also needs ${needs}`]
 }
@@ -135,7 +135,7 @@ function answerOf(
   const stepOf = (permissions: readonly RequestAttributes[]): StepDraft => ({
     label: check,
     result: isOpen ? 'depends' : 'no-match',
-    reason: `needs ${neededRequestsInWords(permissions)}`,
+    reason: `needs ${formatNeededRequests(permissions)}`,
     at: atEntry(object.path),
     object,
     steps: permissions.slice(0, 1).flatMap(asked => buildRbacTrace(authorize(asked, index), asked, object)),
@@ -150,10 +150,10 @@ function answerOf(
 }
 
 /** Written like a request, so that it can be asked next. A wildcard is not a request, and has the words of a permission. */
-function targetInWords(request: RequestAttributes): string {
+function formatTarget(request: RequestAttributes): string {
   const { resourceRequest, apiGroup, resource, subresource, name, path } = request
   if (resourceRequest ? apiGroup === '*' || resource === '*' : path.endsWith('*')) {
-    return permissionTargetInWords({
+    return formatPermissionTarget({
       apiGroups: [apiGroup],
       resources: [joinSubresource(resource, subresource)],
       resourceNames: name === '' ? [] : [name],
@@ -164,7 +164,7 @@ function targetInWords(request: RequestAttributes): string {
 }
 
 /** "create and update on leases.coordination.k8s.io" */
-function neededRequestsInWords(permissions: readonly RequestAttributes[]): string {
+function formatNeededRequests(permissions: readonly RequestAttributes[]): string {
   const verbs = [...new Set(permissions.map(({ verb }) => verb))]
-  return `${grantedVerbsInWords(verbs)} on ${permissions.slice(0, 1).map(targetInWords).join()}`
+  return `${formatGrantedVerbs(verbs)} on ${permissions.slice(0, 1).map(formatTarget).join()}`
 }

@@ -24,7 +24,7 @@ import { findObjectsNotYetInEffect } from './before-creation.ts'
 import { checkRequestBody } from './body-checks.ts'
 import { describeBindingUncertainty } from './trace/binding-step.ts'
 import { buildRbacTrace } from './trace/trace.ts'
-import { rbacDecisionInWords } from './trace/verdict.ts'
+import { formatRbacDecision } from './trace/verdict.ts'
 import { findUnknownAccount, withSuggestedAccount } from './unknown-account.ts'
 import { explainWithUnknownGroups } from './unknown-groups.ts'
 import { explainRbacInUnknownNamespace } from './unknown-namespace.ts'
@@ -138,7 +138,7 @@ function explanationOf(
     object,
     reason: () =>
       withNotes(
-        withWebhookReason(rbacDecisionInWords(decision, attributes, preview), bucket),
+        withWebhookReason(formatRbacDecision(decision, attributes, preview), bucket),
         ...listing,
         ...added,
         ...note,
@@ -177,7 +177,7 @@ function rejectedFor(
       object,
       reason: () => ({
         text: reason,
-        notes: [rbacDecisionInWords(decision, asked).text],
+        notes: [formatRbacDecision(decision, asked).text],
       }),
       outcome: { allowed, dependsOn },
       trace: () => [

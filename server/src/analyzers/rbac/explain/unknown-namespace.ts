@@ -1,5 +1,5 @@
 import type { ApiRequest } from '../../../api/request.ts'
-import { countInWords } from '../../../base/wording.ts'
+import { formatQuantity } from '../../../base/wording.ts'
 import { toAuthorizationAttributes } from '../../../request/normalize.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { formatNamespaceName } from '../../quoting.ts'
@@ -25,7 +25,7 @@ export function explainRbacInUnknownNamespace(
   })
   if (!first) return answer
   const { namespace, inside } = first
-  const further = others.length > 0 ? ` or in ${countInWords(others.length, 'other namespace')}` : ''
+  const further = others.length > 0 ? ` or in ${formatQuantity(others.length, 'other namespace')}` : ''
   return {
     ...inside,
     reason: () => ({

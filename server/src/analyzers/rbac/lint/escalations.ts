@@ -5,7 +5,7 @@
 
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { canBecomeText, hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { grantedVerbsInWords } from '../../permission-words.ts'
+import { formatGrantedVerbs } from '../../permission-words.ts'
 import { patternsForResource } from '../evaluate/match.ts'
 import type { PolicyRule } from '../model.ts'
 import table from './escalations.json' with { type: 'json' }
@@ -130,4 +130,4 @@ const findEntry = (entries: readonly string[], wanted: readonly string[]): strin
 
 /** "get on secrets". The resource is the item of the rule that the problem marks, as it is written. */
 export const describePermission = ({ verb, resource }: Pick<Escalating, 'verb' | 'resource'>): string =>
-  `${grantedVerbsInWords([verb])} on ${resource === '*' ? '"*"' : resource}`
+  `${formatGrantedVerbs([verb])} on ${resource === '*' ? '"*"' : resource}`

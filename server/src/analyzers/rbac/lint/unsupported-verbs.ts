@@ -72,7 +72,7 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
       const isCopied =
         isCopiedToStatus(rule, item) || (rule.verbs.every(verb => READS.has(verb)) && rule.verbs.length === READS.size)
       const at = atValue([...rule.path, 'resources', index])
-      const has = (verbs?.size ?? 0) < 4 ? supportedInWords(verbs) : `no ${quotedOr(rule.verbs)}`
+      const has = (verbs?.size ?? 0) < 4 ? formatSupported(verbs) : `no ${quotedOr(rule.verbs)}`
       const data = { item, group, has }
       problems.push({ what: isWhole ? 'rule' : 'item', at, data, fixes: [], isMistake: isWhole && !isCopied })
     }
@@ -85,7 +85,7 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
       grants: idle.length > 1 ? 'grant' : 'grants',
       item: first.item,
       group,
-      has: supportedInWords(first.verbs),
+      has: formatSupported(first.verbs),
     }
     problems.push({ what: 'verb', at: atVerb(rule, verb), data, fixes: removal(resourceList, idle), isMistake: false })
   }
@@ -101,7 +101,7 @@ const isCopiedToStatus = ({ verbs }: PolicyRule, item: string): boolean =>
 
 const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 'verbs', verbs.indexOf(verb)])
 
-const supportedInWords = (verbs: ReadonlySet<string> = new Set()): string =>
+const formatSupported = (verbs: ReadonlySet<string> = new Set()): string =>
   verbs.size < 4 ? `only ${joinShortList([...verbs], 'and')}` : joinShortList([...verbs], 'and')
 
 function removal(roleRule: RuleOfRole, verbs: readonly string[]): FixPlan[] {

@@ -3,7 +3,7 @@
 import type { GrantedRule } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
-import { permissionsInWords } from '../../granted-rule.ts'
+import { formatPermissions } from '../../granted-rule.ts'
 import { formatShortList, unquoted } from '../../quoting.ts'
 import { joinGrantedRules } from '../diff/join-rules.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
@@ -44,7 +44,7 @@ export const withoutResourceNames = ({ resourceNames, ...rule }: GrantedRule): G
 /** "get and list on pods" for the single permissions of one rule, and "permissions on pods, events" for several rules. */
 export function summarizePermissions(permissions: readonly GrantedRule[]): string {
   const [rule, ...further] = joinGrantedRules(permissions)
-  if (rule && further.length === 0) return permissionsInWords(rule)
+  if (rule && further.length === 0) return formatPermissions(rule)
   const requestTargets = permissions.flatMap(({ resources = [], nonResourceURLs = [] }) => [
     ...resources,
     ...nonResourceURLs,

@@ -4,7 +4,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
-import { permissionTargetInWords, WITHOUT_CORE_GROUP } from '../../permission-words.ts'
+import { formatPermissionTarget, WITHOUT_CORE_GROUP } from '../../permission-words.ts'
 import { describeDanger, findUncoveredPermissions } from '../diff/single-permissions.ts'
 import { distinctRoleRules } from '../distinct-rules.ts'
 import { toPolicyRule } from '../model.ts'
@@ -34,8 +34,8 @@ export function createActionLister(
       const danger = describeDanger(part, namespace, () => heldIn(namespace), index)?.text
       const verb = displayText(part.verbs?.[0] ?? '')
       const partRule = toPolicyRule(part)
-      const shortRequestTarget = permissionTargetInWords(partRule, WITHOUT_CORE_GROUP)
-      return { verb, requestTarget: permissionTargetInWords(partRule), shortRequestTarget, ...(danger && { danger }) }
+      const shortRequestTarget = formatPermissionTarget(partRule, WITHOUT_CORE_GROUP)
+      return { verb, requestTarget: formatPermissionTarget(partRule), shortRequestTarget, ...(danger && { danger }) }
     })
   }
 }

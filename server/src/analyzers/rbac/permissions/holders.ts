@@ -14,7 +14,7 @@ import { findAdditionalPermission } from '../evaluate/required.ts'
 import type { DefaultGrant } from '../evaluate/results.ts'
 import type { IndexedBinding, Subject } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { defaultGrantsInWords, grantedRuleTitle, unknownGrantReason } from './permissions.ts'
+import { formatDefaultGrants, grantedRuleTitle, unknownGrantReason } from './permissions.ts'
 
 /** Everyone who can send such a request, whatever user the request has. */
 export function findPermissionHolders(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
@@ -59,7 +59,7 @@ function verbsWithSameData({ resourceRequest, verb, apiGroup, resource, subresou
 function holdersOfAttributes(request: RequestAttributes, context: CheckContext, index: RbacIndex): HoldersDraft {
   const draft = {
     ...holdersOfVerb(request, index),
-    byDefault: defaultGrantsInWords(listDefaultGrants(index, { request }).filter(isForPeople)),
+    byDefault: formatDefaultGrants(listDefaultGrants(index, { request }).filter(isForPeople)),
   }
   const further = findAdditionalPermission(request, context)
   if (!further) return draft

@@ -6,17 +6,17 @@ import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ExplainContext } from '../../context.ts'
 import type { PermissionsDraft, WithLocation } from '../../permissions.ts'
-import { listNameMistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
+import { formatUnknownNames, listNameMistakeReasons } from '../../unknown-names.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { listDefaultGrants } from '../evaluate/decide.ts'
 import type { DefaultGrant } from '../evaluate/results.ts'
-import { unknownRoleInWords } from '../explain/trace/binding-step.ts'
+import { formatUnknownRole } from '../explain/trace/binding-step.ts'
 import { findUnknownAccount } from '../explain/unknown-account.ts'
 import type { IndexedBinding } from '../model.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { resolveBucketNames } from '../sdewan/names.ts'
 import { type BucketLimits, createBucketLimits } from '../sdewan/writable.ts'
-import { roleRuleInWords, subjectInWords } from '../words.ts'
+import { formatRoleRule, formatSubject } from '../words.ts'
 import { createActionLister } from './actions.ts'
 import { collectGrants, type GrantedRule } from './grants.ts'
 
@@ -32,7 +32,7 @@ export function listUserPermissions(
   const actionsOf = createActionLister(rules, index)
   const absent = findUnknownAccount(user, index, cluster)
   return {
-    notes: absent.map(unknownName => unknownNamesInWords([unknownName])),
+    notes: absent.map(unknownName => formatUnknownNames([unknownName])),
     user,
     groups: [...groups],
     permissions: rules.map(rule => permissionOf(rule, actionsOf(rule), limitsOf)),
@@ -44,12 +44,12 @@ export function listUserPermissions(
         ...(leftOut > 0 ? [`${formatMore(leftOut, 'permission')}, for which the list is too long`] : []),
       ]),
     ],
-    byDefault: defaultGrantsInWords(listDefaultGrants(index, { who: { user, groups } })),
+    byDefault: formatDefaultGrants(listDefaultGrants(index, { who: { user, groups } })),
   }
 }
 
 /** "Group system:authenticated has ClusterRole system:discovery and ClusterRole system:basic-user" */
-export const defaultGrantsInWords = (grants: readonly DefaultGrant[]): string[] =>
+export const formatDefaultGrants = (grants: readonly DefaultGrant[]): string[] =>
   Array.from(
     groupBy(grants, ({ subject }) => subject),
     ([subject, subjectGrants]) => `${subject} has ${listAnd(subjectGrants.map(({ role }) => role))}`,
@@ -64,11 +64,11 @@ function permissionOf(
   const limits = limitsOf(effective.rule, binding.namespace)
   return {
     ...{ verbs, apiGroups, resources, resourceNames, nonResourceURLs },
-    words: [roleRuleInWords(effective.rule), ...limits].join('; '),
+    words: [formatRoleRule(effective.rule), ...limits].join('; '),
     actions,
     ...(limits.length > 0 && { limits }),
     namespace: namespaceReason(binding) === undefined ? binding.namespace : null,
-    subject: subjectInWords(subject, binding.namespace),
+    subject: formatSubject(subject, binding.namespace),
     by: grantedRuleTitle(given, effective),
     via: binding.title,
     ...standingOf({ binding, given, effective }),
@@ -93,10 +93,10 @@ function standingOf({
 
 /** For `dependsOn`: either the rules of the role are unknown, or who has them. */
 export function unknownGrantReason({ binding, subject, given }: MatchedSubject & { given: GrantedRole }): string {
-  const who = subjectInWords(subject, binding.namespace)
+  const who = formatSubject(subject, binding.namespace)
   return given.complete
     ? `what a template fills in where ${binding.title} grants ${given.title} to ${who}`
-    : `what ${binding.title} grants to ${who} with ${given.title}, ${unknownRoleInWords(given)}`
+    : `what ${binding.title} grants to ${who} with ${given.title}, ${formatUnknownRole(given)}`
 }
 
 /** Why the namespace of a binding is unknown; undefined if it is known. */

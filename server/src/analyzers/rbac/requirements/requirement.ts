@@ -2,7 +2,7 @@
 
 import type { GrantedRule } from '../../../api/request.ts'
 import { listAnd } from '../../../base/wording.ts'
-import { permissionsInWords } from '../../granted-rule.ts'
+import { formatPermissions } from '../../granted-rule.ts'
 
 export interface Requirement {
   rule: GrantedRule
@@ -28,9 +28,9 @@ export function formatMissingRequirements(
 
 /** "get on pods in its namespace" */
 export function formatRequirement({ rule, scope }: Requirement, ownNamespace?: string): string {
-  if (scope === 'cluster') return permissionsInWords(rule)
+  if (scope === 'cluster') return formatPermissions(rule)
   const place = scope.namespace === ownNamespace ? 'its namespace' : `namespace ${scope.namespace}`
-  return `${permissionsInWords(rule)} in ${place}`
+  return `${formatPermissions(rule)} in ${place}`
 }
 
 /** Uses semicolons if a permission is itself a list. */

@@ -1,5 +1,5 @@
 import { INPUT_LIMITS } from '../../../base/limits.ts'
-import { apiGroupInWords } from '../../../kubernetes/api-groups.ts'
+import { formatApiGroupPhrase } from '../../../kubernetes/api-groups.ts'
 import type { GroupResource } from '../../../kubernetes/resource-table.ts'
 import { findResourceInGroup, groupRemovedIn } from '../../../kubernetes/resources.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
@@ -56,7 +56,7 @@ const movedGroup = defineCheck<RbacContext>()({
       for (const { index, item, home, group } of items) {
         if (index !== first.index && item !== withoutSubresource(item) && listed.has(withoutSubresource(item))) continue
         const gone = findResourceInGroup(group, withoutSubresource(item))?.removed ?? groupRemovedIn(group) ?? version
-        const data = { item, right: apiGroupInWords(home.group), group, minor: formatMinor(gone) }
+        const data = { item, right: formatApiGroupPhrase(home.group), group, minor: formatMinor(gone) }
         const at = atValue([...rule.path, 'resources', index])
         report('moved', at, data, {
           fixes: index === first.index ? fixes : [],

@@ -6,7 +6,7 @@ import { editAnnotationJson, removeBucketValue, replaceJsonSpan } from './json-e
 import { findBucketValueFault, type ValueFault } from './label-values.ts'
 
 /** Why no label value can match, for the end of a sentence. */
-export function bucketValueFaultInWords(fault: ValueFault): string {
+export function formatBucketValueFault(fault: ValueFault): string {
   switch (fault.type) {
     case 'empty':
       return 'objects without a label value are not checked'

@@ -35,7 +35,7 @@ export function createBucketLimits(
     const ruleEvaluations = evaluated.filter(
       ({ resource }) => rule.resources.includes(resource) || rule.resources.includes('*'),
     )
-    const alike = groupBy(ruleEvaluations, ({ bindings }) => bucketsInWords(bindings, namespace))
+    const alike = groupBy(ruleEvaluations, ({ bindings }) => formatBuckets(bindings, namespace))
     return Array.from(alike, ([buckets, same]) => {
       const isWhole = same.length === rule.resources.length && !rule.resources.includes('*')
       return `writable buckets${isWhole ? '' : ` of ${listAnd(same.map(({ resource }) => resource))}`}: ${buckets}`
@@ -45,7 +45,7 @@ export function createBucketLimits(
 
 export const UNKNOWN_BUCKETS = 'what a template fills in'
 
-function bucketsInWords(bindings: readonly EvaluatedBinding[], namespace: string): string {
+function formatBuckets(bindings: readonly EvaluatedBinding[], namespace: string): string {
   const buckets = bindings.flatMap(evaluated => {
     const patterns = evaluated.result === 'unknown' ? [UNKNOWN_BUCKETS] : allowedBucketPatterns(evaluated)
     const where = evaluated.binding.namespace

@@ -1,4 +1,4 @@
-import { formatSchemaDescription, schemaTypeInWords } from '../../../analyzers/schema-docs.ts'
+import { formatSchemaDescription, formatSchemaType } from '../../../analyzers/schema-docs.ts'
 import type { Schema } from '../../../objects/schema-terms.ts'
 import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Quote } from '../../../yaml/edit/quote.ts'
@@ -39,7 +39,7 @@ export function fieldCompletions(
       const item: Completion = {
         label,
         kind: 'field',
-        detail: schemaTypeInWords(field),
+        detail: formatSchemaType(field),
         get documentation() {
           return formatSchemaDescription(field)
         },

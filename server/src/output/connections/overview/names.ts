@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts'
-import { countInWords, listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
+import { formatQuantity, listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
 import type { Peer } from './connections.ts'
 
 /** Names peers in a few words. */
@@ -18,7 +18,7 @@ export function createPeerNamer(workloads: readonly Peer[]): NamePeers {
       }),
     )
     if (groups.length > PHRASES_LIMIT.most && groups.every(({ isWhole }) => isWhole))
-      return countInWords(groups.length, 'namespace')
+      return formatQuantity(groups.length, 'namespace')
     const names = groups.flatMap(({ namespace, titles, isWhole }) =>
       isWhole && titles.length > 2 ? `${namespace}/*` : titles,
     )

@@ -3,7 +3,7 @@ import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
-import { allowedPortsInWords, listVerdictDependencies } from '../words.ts'
+import { formatAllowedPorts, listVerdictDependencies } from '../words.ts'
 import { findOneSided, findOpenDestinations, isLeftToPlugin, type OpenDestination } from './attention.ts'
 import {
   buildPeerGraph,
@@ -79,7 +79,7 @@ const isInsideNamespace = (connection: PeerConnection): boolean =>
   isBetweenWorkloads(connection) && connection.from.namespace === connection.to.namespace
 
 const formatCertainPorts = memoizeByObject((verdict: ReachVerdict) =>
-  verdict.allowed === 'depends' && !verdict.certain ? '' : allowedPortsInWords(verdict),
+  verdict.allowed === 'depends' && !verdict.certain ? '' : formatAllowedPorts(verdict),
 )
 
 const portsOf = (connection: PeerConnection | undefined): string =>

@@ -1,6 +1,6 @@
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { allowedPortsInWords, listVerdictDependencies } from '../words.ts'
+import { formatAllowedPorts, listVerdictDependencies } from '../words.ts'
 import {
   buildDiagramNodes,
   type DiagramNode,
@@ -105,7 +105,7 @@ export function listWorkloadMarks(reach: Reach, actor: DiagramNode): string[] {
     ...denying.map(title => `restricted by ${title}`),
     ...(arriving.every(isNone) ? [`${no} ingress allowed`] : []),
     ...(leaving.every(isNone) ? [`${no} egress allowed`] : []),
-    ...(passes ? [`among its own pods: ${allowedPortsInWords(among)}`] : []),
+    ...(passes ? [`among its own pods: ${formatAllowedPorts(among)}`] : []),
   ]
 }
 

@@ -2,7 +2,7 @@ import type { Reach } from '../../../api/reach.ts'
 import type { NodeContent } from '../picture/actors.ts'
 import { type Band, type BandPeer, buildBands } from '../picture/bands.ts'
 import { formatReachTitle } from '../picture/notes.ts'
-import { allowedPortsInWords, numbersOfAllowingRules, verdictReasonInWords } from '../words.ts'
+import { formatAllowedPorts, formatVerdictReason, numbersOfAllowingRules } from '../words.ts'
 import { drawArrow, drawPeer, drawTextLine, drawWorkload, roundToTenth } from './draw.ts'
 import { layOutBands, type RowText } from './layout.ts'
 import { LINE, type Size, shortenLabel, wrapText } from './measure.ts'
@@ -74,8 +74,8 @@ const wrap = (text: string): string[] => wrapText(shortenLabel(text), BOX_TEXT)
 
 function wordBand(reach: Reach, band: Band): WordedBand {
   const toRow = ({ peer, verdict }: BandPeer, from: NodeContent, to: NodeContent): Row => {
-    const ports = allowedPortsInWords(verdict)
-    const sentence = `${from.title} to ${to.title}: ${ports}, ${verdictReasonInWords(reach, verdict)}`
+    const ports = formatAllowedPorts(verdict)
+    const sentence = `${from.title} to ${to.title}: ${ports}, ${formatVerdictReason(reach, verdict)}`
     return { peer, verdict, sentence, name: wrap(peer.title), ports: shortenLabel(ports).split(', ') }
   }
   const name = wrap(band.workload.title)

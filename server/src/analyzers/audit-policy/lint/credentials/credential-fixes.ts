@@ -26,7 +26,7 @@ function fixFor(
     .flatMap(ruleLeaks => ruleLeaks.filter(isSuggested))
   const fixes = [...lowered.map(loweredLevel), ...guardAgainst(policy, guarded)]
   if (fixes.length < 2) return fixes[0]
-  const names = credentialsInWords(credentialsOf([...lowered.flat(), ...guarded]))
+  const names = formatCredentials(credentialsOf([...lowered.flat(), ...guarded]))
   return { title: `Log ${names} at level Metadata only`, changes: fixes.flatMap(({ changes }) => changes) }
 }
 
@@ -68,7 +68,7 @@ function guardFix(policy: AuditPolicy, before: AuditRule, credentials: readonly 
   return late ? moved(late, before) : inserted(policy, before, credentials)
 }
 
-const credentialsInWords = (credentials: readonly Credential[]): string => listAnd(credentials.map(({ name }) => name))
+const formatCredentials = (credentials: readonly Credential[]): string => listAnd(credentials.map(({ name }) => name))
 
 /** A rule for this purpose: level Metadata for resources, some with credentials, and for any user. */
 function isGuard(rule: AuditRule): boolean {
@@ -92,7 +92,7 @@ function extended(guard: AuditRule, credentials: readonly Credential[]): FixPlan
     if (entry) return names.map(value => ({ op: 'append', path: [...entry.path, 'resources'], value }))
     return [{ op: 'append', path: [...guard.path, 'resources'], value: { group, resources: names } }]
   })
-  return { title: `Add ${credentialsInWords(credentials)} to rule ${guard.index + 1} (level Metadata)`, changes }
+  return { title: `Add ${formatCredentials(credentials)} to rule ${guard.index + 1} (level Metadata)`, changes }
 }
 
 const moved = (guard: AuditRule, before: AuditRule): FixPlan => ({
@@ -106,7 +106,7 @@ function inserted({ path }: AuditPolicy, before: AuditRule, credentials: readonl
   const { index, omitStages } = before
   const value = { level: 'Metadata', resources, ...(omitStages.length > 0 && { omitStages }) }
   return {
-    title: `Log ${credentialsInWords(credentials)} at level Metadata only (new rule before rule ${index + 1})`,
+    title: `Log ${formatCredentials(credentials)} at level Metadata only (new rule before rule ${index + 1})`,
     changes: [{ op: 'append', path: [...path, 'rules'], value, index }],
   }
 }

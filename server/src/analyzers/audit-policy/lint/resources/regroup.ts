@@ -1,5 +1,5 @@
 import { listAnd } from '../../../../base/wording.ts'
-import { apiGroupInWords } from '../../../../kubernetes/api-groups.ts'
+import { formatApiGroupPhrase } from '../../../../kubernetes/api-groups.ts'
 import type { Change, FixPlan } from '../../../../yaml/change.ts'
 import type { CorrectedResource } from '../../../access-lists/access-lists.ts'
 import type { GroupResources } from '../../model.ts'
@@ -13,7 +13,7 @@ export function auditGroupMoveFixes(
 ): FixPlan[] {
   const changes = regroupResources(groups, entry, moves)
   if (!changes) return []
-  const names = [...new Set(moves.map(({ to }) => apiGroupInWords(to.group)))]
+  const names = [...new Set(moves.map(({ to }) => formatApiGroupPhrase(to.group)))]
   const isCovered = changes.every(({ op }) => op === 'remove')
   const title = isCovered ? 'Remove it (another entry covers it)' : `Move to ${listAnd(names)}`
   return [{ title, preferred: true, changes }]

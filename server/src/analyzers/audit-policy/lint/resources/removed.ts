@@ -1,5 +1,5 @@
 import { listAnd } from '../../../../base/wording.ts'
-import { apiGroupInWords } from '../../../../kubernetes/api-groups.ts'
+import { formatApiGroupPhrase } from '../../../../kubernetes/api-groups.ts'
 import { findCurrentGroup } from '../../../../kubernetes/resource-home.ts'
 import { resourcesInGroup } from '../../../../kubernetes/resources.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
@@ -11,7 +11,7 @@ import { canResourceEntryMatch, type RuleGroups } from './rule-groups.ts'
 /**
  * Where the resources of an entry are served now, as a sentence with a leading space; "" if they are no longer served.
  */
-export function resourceMoveInWords(entry: GroupResources, minor: Minor): string {
+export function formatResourceMove(entry: GroupResources, minor: Minor): string {
   const homes =
     entry.resources.length > 0
       ? entry.resources.map(item => findCurrentGroup(entry.group, item, minor))
@@ -21,7 +21,7 @@ export function resourceMoveInWords(entry: GroupResources, minor: Minor): string
   // The new groups of everything that "extensions" had do not help.
   return named.length === 0 || (entry.resources.length === 0 && named.length > 1)
     ? ''
-    : ` Its resources moved to ${listAnd(named.map(group => group || apiGroupInWords('')).sort())}.`
+    : ` Its resources moved to ${listAnd(named.map(group => group || formatApiGroupPhrase('')).sort())}.`
 }
 
 /**
@@ -42,7 +42,7 @@ export function removedResourceFixes(
   const whole = moves.length === entry.resources.length
   if (homes.length > 0) {
     const changes = regroupResources(groups, entry, moves)
-    const title = `Move to ${listAnd([...new Set(homes)].map(apiGroupInWords))}`
+    const title = `Move to ${listAnd([...new Set(homes)].map(formatApiGroupPhrase))}`
     return changes ? [{ title, preferred: true, changes }] : []
   }
   const left = whole ? groups.living > 0 : canResourceEntryMatch(entry, minor)

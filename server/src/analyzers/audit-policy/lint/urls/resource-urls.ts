@@ -23,7 +23,7 @@ export function resourceUrlFixes(rule: AuditRule, index: number, reach: UrlReach
   const suggestion = resourcesOfUrl(url, reach)
   if (items.length === 1) {
     return suggestion
-      ? [{ title: `Match ${inWords(suggestion)} instead`, preferred: true, changes: inPlace(rule, suggestion) }]
+      ? [{ title: `Match ${format(suggestion)} instead`, preferred: true, changes: inPlace(rule, suggestion) }]
       : []
   }
   const removal = removeListItem(list, index)
@@ -34,7 +34,7 @@ export function resourceUrlFixes(rule: AuditRule, index: number, reach: UrlReach
   const resources = { resources: [entryOf(suggestion)], ...(namespace !== undefined && { namespaces: [namespace] }) }
   const value = { ...conditions, ...resources }
   const added: Change = { op: 'append', path: path.slice(0, -1), value, index: rule.index + 1 }
-  return [removed, { title: `Match ${inWords(suggestion)} in a separate rule`, changes: [...removal, added] }]
+  return [removed, { title: `Match ${format(suggestion)} in a separate rule`, changes: [...removal, added] }]
 }
 
 function inPlace({ path }: AuditRule, suggestion: ResourceConditions): Change[] {
@@ -53,7 +53,7 @@ const entryOf = ({ group, resource }: ResourceConditions): { [key: string]: Json
   ...(resource !== undefined && { resources: [resource] }),
 })
 
-function inWords({ group, resource, namespace }: ResourceConditions): string {
+function format({ group, resource, namespace }: ResourceConditions): string {
   const what = resource ?? (group === '' ? 'every resource of the core group' : `every resource of ${group}`)
   return `${what}${namespace === undefined ? '' : ` in ${namespace}`}`
 }

@@ -46,8 +46,8 @@ export const operationsNotLoggedCheck = defineCheck<AuditPolicy>()({
       const first = missing.find(({ request }) => request.sender === 'person') ?? (any as RecordedOperation)
       const { text, action } = first.request
       const typical = memo(findBlindSpots).get(index) ?? []
-      const senders = sendersInWords(typical)
-      const data = { what: senders ?? operationsInWords(missing, typical), request: senders ? action : text }
+      const senders = formatSenders(typical)
+      const data = { what: senders ?? formatOperations(missing, typical), request: senders ? action : text }
       const rules = [...policy.path, 'rules']
       const rule = policy.rules[index]
       const fixes = missedVerbFixes(policy, missing, version)
@@ -67,13 +67,13 @@ const SENDERS: Partial<Record<SenderType, string>> = {
   anonymous: 'anonymous requests',
 }
 
-function sendersInWords(missing: readonly RecordedOperation[]): string | undefined {
+function formatSenders(missing: readonly RecordedOperation[]): string | undefined {
   const senders = new Set(missing.map(({ request }) => request.sender))
   const [sender] = senders
   return senders.size === 1 && sender ? SENDERS[sender] : undefined
 }
 
-function operationsInWords(missing: readonly RecordedOperation[], typical: readonly RecordedOperation[]): string {
+function formatOperations(missing: readonly RecordedOperation[], typical: readonly RecordedOperation[]): string {
   const titles = [...new Set(missing.map(({ operation }) => operation.title))]
   const isEverything = () =>
     listAuditOperations().every(

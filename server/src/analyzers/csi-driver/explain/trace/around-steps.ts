@@ -40,20 +40,20 @@ export function buildAttachAndStageSteps(shown: ShownMounted): StepDraft[] {
     {
       label: 'attach',
       result: attachment.volumeAttachment ? 'match' : 'not-reached',
-      reason: attachInWords(attachment, shown),
+      reason: formatAttach(attachment, shown),
       ...locateDriverField(shown, 'attachRequired'),
       ...(attachment.volumeAttachment && { steps: [controllerStep(attachment.controllerPublish, shown)] }),
     },
     {
       label: 'NodeStageVolume',
       result: resultOf(stage),
-      reason: shown.facts.volume.inline ? 'inline volumes are not staged' : stageInWords(stage),
+      reason: shown.facts.volume.inline ? 'inline volumes are not staged' : formatStage(stage),
       ...placeOrDriverPlace(shown, shown.facts.volume.at),
     },
   ]
 }
 
-function attachInWords({ why }: Attachment, shown: ShownMounted): string {
+function formatAttach({ why }: Attachment, shown: ShownMounted): string {
   switch (why) {
     case 'inline':
       return 'inline volumes are never attached, regardless of attachRequired'
@@ -77,7 +77,7 @@ const controllerStep = (publishes: Truth, shown: ShownMounted): StepDraft => ({
   ...locateDriverField(shown, 'attachRequired'),
 })
 
-const stageInWords = (stage: Truth): string =>
+const formatStage = (stage: Truth): string =>
   reasonOf(
     stage,
     'the driver has STAGE_UNSTAGE_VOLUME; it gets the volume attributes, but no pod info or tokens',

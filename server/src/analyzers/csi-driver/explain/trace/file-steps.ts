@@ -1,8 +1,8 @@
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { StepDraft } from '../../../explanation.ts'
-import { quoteIfNeeded as inWords } from '../../../quoting.ts'
+import { quoteIfNeeded as format } from '../../../quoting.ts'
 import type { PublishParameters, TokenTransport } from '../publish-parameters.ts'
-import { fsGroupReasonInWords, seLinuxReasonInWords } from '../reasons.ts'
+import { formatFsGroupReason, formatSeLinuxReason } from '../reasons.ts'
 import { formatDefaultSuffix, locateDriverField, markDecidingStep, type ShownMounted } from './shown-mount.ts'
 
 export function buildFsGroupStep(shown: ShownMounted): StepDraft {
@@ -11,7 +11,7 @@ export function buildFsGroupStep(shown: ShownMounted): StepDraft {
   return {
     label: group === undefined ? 'fsGroup' : `fsGroup ${group}`,
     result: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : fsGroup.by === 'none' ? 'not-reached' : 'match',
-    reason: `${BY[fsGroup.by]}: ${fsGroupReasonInWords(fsGroup)}`,
+    reason: `${BY[fsGroup.by]}: ${formatFsGroupReason(fsGroup)}`,
     ...locateDriverField(shown, 'fsGroupPolicy'),
   }
 }
@@ -23,7 +23,7 @@ export function buildSeLinuxStep(shown: ShownMounted): StepDraft {
   return {
     label: 'SELinux',
     result: why === 'node-unknown' ? 'depends' : option === undefined ? 'not-reached' : 'match',
-    reason: option === undefined ? seLinuxReasonInWords(why) : `${seLinuxReasonInWords(why)}: ${option}`,
+    reason: option === undefined ? formatSeLinuxReason(why) : `${formatSeLinuxReason(why)}: ${option}`,
     ...locateDriverField(shown, 'seLinuxMount'),
   }
 }
@@ -39,14 +39,14 @@ export function buildRepublishStep(shown: ShownMounted): StepDraft {
     label,
     result: republish ? 'match' : 'not-reached',
     reason: republish
-      ? repeatedInWords(shown)
+      ? formatRepeated(shown)
       : `NodePublishVolume is called once${formatDefaultSuffix(shown, 'requiresRepublish')}${rest}`,
     ...place,
   }
 }
 
 /** SetUpAt of the kubelet applies fsGroup each time. */
-function repeatedInWords({ mounted }: ShownMounted): string {
+function formatRepeated({ mounted }: ShownMounted): string {
   const again =
     mounted.fsGroup.by === 'kubelet'
       ? ', and fsGroup is applied again (unless fsGroupChangePolicy is OnRootMismatch)'
@@ -69,15 +69,15 @@ export function buildTokenStep(shown: ShownMounted): StepDraft {
   return {
     label,
     result: tokens.why === 'old-kubelet' ? 'no-match' : 'match',
-    reason: wayInWords(tokens.why, formatMinor(kubelet)),
+    reason: formatWay(tokens.why, formatMinor(kubelet)),
     ...locateDriverField(shown, tokens.why === 'unset' ? 'tokenRequests' : 'serviceAccountTokenInSecrets'),
     ...markDecidingStep(
       tokens.why === 'old-kubelet' ? `ignored by kubelet ${formatMinor(kubelet)}` : `tokens in ${tokens.way}`,
     ),
     steps: [...tokens.tokens].map(([audience, seconds]) => ({
-      label: audience === '' ? '"" (the API server)' : inWords(audience),
+      label: audience === '' ? '"" (the API server)' : format(audience),
       result: 'match',
-      reason: `for service account ${inWords(shown.facts.pod.serviceAccountName)}, bound to the pod, valid for ${seconds} seconds`,
+      reason: `for service account ${format(shown.facts.pod.serviceAccountName)}, bound to the pod, valid for ${seconds} seconds`,
       ...locateDriverField(shown, 'tokenRequests'),
     })),
   }
@@ -89,7 +89,7 @@ const NONE: Readonly<Record<NonNullable<PublishParameters['noTokens']>, string>>
   block: 'none for raw block volumes',
 }
 
-function wayInWords(why: TokenTransport, kubelet: string): string {
+function formatWay(why: TokenTransport, kubelet: string): string {
   switch (why) {
     case 'in-secrets':
       return 'only in secrets: serviceAccountTokenInSecrets is true'

@@ -1,12 +1,12 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atKey, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
-import { quoteIfNeeded as inWords } from '../../../quoting.ts'
+import { quoteIfNeeded as format } from '../../../quoting.ts'
 import type { PublishKey, Tokens } from '../publish-parameters.ts'
 import {
+  formatMountSource,
   locateDriverField,
   markDecidingStep,
-  mountSourceInWords,
   placeOrDriverPlace,
   type ShownMounted,
 } from './shown-mount.ts'
@@ -19,7 +19,7 @@ export function buildPublishStep(shown: ShownMounted): StepDraft {
   return {
     label: 'NodePublishVolume',
     result: 'match',
-    reason: `the kubelet calls ${inWords(facts.volume.driver)} on the pod's node`,
+    reason: `the kubelet calls ${format(facts.volume.driver)} on the pod's node`,
     ...place,
     ...(facts.volume.at && markDecidingStep('mounted')),
     steps: [
@@ -39,13 +39,13 @@ function mapStep(label: 'volume_context' | 'secrets', keys: readonly PublishKey[
   return {
     label,
     result: keys.length > 0 ? 'match' : unread.length > 0 ? 'depends' : 'not-reached',
-    reason: countInWords(keys.length, unread.length > 0, mountSourceInWords(shown)),
+    reason: formatCount(keys.length, unread.length > 0, formatMountSource(shown)),
     ...placeOrDriverPlace(shown, shown.facts.volume.at),
     ...(steps.length > 0 && { steps }),
   }
 }
 
-function countInWords(count: number, areMore: boolean, source: string): string {
+function formatCount(count: number, areMore: boolean, source: string): string {
   if (count === 0) return areMore ? `keys that are not in ${source}` : 'empty'
   return `${count} ${count === 1 ? 'key' : 'keys'}${areMore ? `, and others that are not in ${source}` : ''}`
 }
@@ -59,16 +59,16 @@ function unreadKeys(label: 'volume_context' | 'secrets', shown: ShownMounted): S
     return volume.dynamic ? [{ label: 'volumeAttributes', result: 'depends', reason, ...place }] : []
   }
   if (!volume.secret || volume.secret.data.size > 0) return []
-  return [{ label: `Secret ${inWords(volume.secret.name)}`, result: 'depends', reason: 'all its keys', ...place }]
+  return [{ label: `Secret ${format(volume.secret.name)}`, result: 'depends', reason: 'all its keys', ...place }]
 }
 
 function keyStep(handed: PublishKey, shown: ShownMounted): StepDraft {
   const { key, value, replaces } = handed
-  const lost = replaces === undefined ? '' : `; overwrites ${inWords(replaces)} from volumeAttributes`
+  const lost = replaces === undefined ? '' : `; overwrites ${format(replaces)} from volumeAttributes`
   return {
     label: key,
     result: 'match',
-    reason: `${typeof value === 'string' ? inWords(value) : tokensInWords(value)}, ${ORIGINS[handed.from]}${lost}`,
+    reason: `${typeof value === 'string' ? format(value) : formatTokens(value)}, ${ORIGINS[handed.from]}${lost}`,
     ...originOf(handed, shown),
   }
 }
@@ -80,7 +80,7 @@ const ORIGINS: Readonly<Record<PublishKey['from'], string>> = {
   secret: 'from the Secret in nodePublishSecretRef',
 }
 
-export const tokensInWords = (tokens: Tokens): string =>
+export const formatTokens = (tokens: Tokens): string =>
   `{${[...tokens.keys()]
     .sort()
     .map(audience => `"${audience}": …`)

@@ -23,7 +23,7 @@ export interface ShownMounted extends ShownMount {
 }
 
 /** Where the objects of the mount were looked for. Of a cluster, Secrets are never read. */
-export const mountSourceInWords = ({ object, facts }: ShownMount): string =>
+export const formatMountSource = ({ object, facts }: ShownMount): string =>
   (facts.volume.at?.object ?? object)?.isStored ? 'what was read of the cluster' : 'these files'
 
 /** The place of a spec field, or where it would be. */

@@ -1,11 +1,11 @@
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
-import { quoteIfNeeded as inWords } from '../../../quoting.ts'
+import { quoteIfNeeded as format } from '../../../quoting.ts'
 import { buildAttachAndStageSteps, buildLifecycleStep } from './around-steps.ts'
 import { buildFsGroupStep, buildRepublishStep, buildSeLinuxStep, buildTokenStep } from './file-steps.ts'
 import { buildPublishStep } from './publish-step.ts'
-import { locateDriverField, markDecidingStep, mountSourceInWords, type ShownMount } from './shown-mount.ts'
+import { formatMountSource, locateDriverField, markDecidingStep, type ShownMount } from './shown-mount.ts'
 import { ignoresFsGroup } from './verdict.ts'
 
 /**
@@ -70,8 +70,8 @@ function apiServerStep(shown: ShownMount): StepDraft {
   const { object, facts, taken } = shown
   const label = `kube-apiserver ${formatMinor(facts.versions.apiserver)}`
   if (!object) {
-    const name = inWords(facts.volume.driver)
-    const reason = `no CSIDriver named ${name} in ${mountSourceInWords(shown)}; Kubernetes uses its defaults`
+    const name = format(facts.volume.driver)
+    const reason = `no CSIDriver named ${name} in ${formatMountSource(shown)}; Kubernetes uses its defaults`
     return { label, result: 'not-reached', reason, at: atEntry([]) }
   }
   const place = { at: atEntry(object.path), object }

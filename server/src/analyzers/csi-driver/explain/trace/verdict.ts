@@ -1,10 +1,10 @@
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
-import { searchScopeInWords } from '../../../../cluster/gap.ts'
+import { formatSearchScope } from '../../../../cluster/gap.ts'
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import type { ExplanationDraft, Reason } from '../../../explanation.ts'
-import { formatShortList, quoteIfNeeded as inWords } from '../../../quoting.ts'
+import { quoteIfNeeded as format, formatShortList } from '../../../quoting.ts'
 import { createClusterWords, FILES_WORDS } from '../../../source-words.ts'
 import type { Unresolved } from '../facts.ts'
 import type { Mounted } from '../preview.ts'
@@ -20,7 +20,7 @@ export function buildMountReason(shown: ShownMount): Reason {
 
 function sentencesOf(shown: ShownMount): string[] {
   const { taken, preview, facts, object } = shown
-  const driver = inWords(facts.volume.driver)
+  const driver = format(facts.volume.driver)
   if (!preview)
     return [
       `kube-apiserver ${formatMinor(facts.versions.apiserver)} rejects the CSIDriver`,
@@ -39,7 +39,7 @@ function sentencesOf(shown: ShownMount): string[] {
     : ''
   return [
     ...misplacedTokens(shown, mounted),
-    `${driver} gets ${tokensInWords(mounted)}${but}`,
+    `${driver} gets ${formatTokens(mounted)}${but}`,
     `It gets ${hasPodInfo(mounted) ? '' : 'no '}pod info, and the volume is ${attachment.volumeAttachment ? 'attached first' : 'not attached'}`,
   ]
 }
@@ -57,10 +57,10 @@ function misplacedTokens({ taken, facts: { versions } }: ShownMount, { handover:
   return [`The tokens are not in secrets, because ${cause} serviceAccountTokenInSecrets`]
 }
 
-function tokensInWords({ handover: { tokens, noTokens } }: Mounted): string {
+function formatTokens({ handover: { tokens, noTokens } }: Mounted): string {
   if (!tokens) return noTokens === 'block' ? 'no tokens for a raw block volume' : 'no tokens'
   const audiences = [...tokens.tokens.keys()]
-  return `tokens for ${formatShortList(audiences, audience => (audience === '' ? 'the API server' : inWords(audience)))} in ${tokens.way}`
+  return `tokens for ${formatShortList(audiences, audience => (audience === '' ? 'the API server' : format(audience)))} in ${tokens.way}`
 }
 
 const hasPodInfo = ({ handover }: Mounted): boolean => handover.volumeContext.some(({ from }) => from === 'pod-info')
@@ -72,7 +72,7 @@ export function explainUnresolvedMount(
   cluster: ManifestCluster,
 ): ExplanationDraft {
   const { missing, at } = failure
-  const source = searchScopeInWords(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
+  const source = formatSearchScope(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
   const problem = failure.problem(cluster.isStored ? createClusterWords(source) : FILES_WORDS)
   const object = at?.object ?? fallbackObject
   const place = at?.place ?? atEntry(object.path)

@@ -5,7 +5,7 @@ import { hasConditions } from '../../../truth.ts'
 import { type Reason, truthOfReason, uncertainPorts } from '../../evaluate/decision.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import { type IndexedPolicy, priorityOfPolicy } from '../../evaluate/policies.ts'
-import { policyOrderInWords } from '../../evaluate/tiers.ts'
+import { formatPolicyOrder } from '../../evaluate/tiers.ts'
 import { adminPolicyExample } from '../../lint/example.ts'
 import { boundsOfIpBlock, sampleAddressEndpoint } from '../../lint/sample-ends.ts'
 import { type Direction, networkRuleLabel, rulesForDirection } from '../../model.ts'
@@ -47,8 +47,7 @@ export default defineRule<PolicyContext>()({
     // Of two policies, the later one by name is reported.
     const rivals = context.index.ofOtherKinds.filter(
       otherPolicy =>
-        policyOrderInWords(otherPolicy) === policyOrderInWords(checkedPolicy) &&
-        otherPolicy.title < checkedPolicy.title,
+        formatPolicyOrder(otherPolicy) === formatPolicyOrder(checkedPolicy) && otherPolicy.title < checkedPolicy.title,
     )
     const ties =
       rivals.length === 0 ? [] : DIRECTIONS.flatMap(direction => findTies(checkedPolicy, rivals, direction, context))
@@ -70,7 +69,7 @@ export default defineRule<PolicyContext>()({
 /** The rules of `checkedPolicy` with a rival's, for the connections that depend on nothing but their order. */
 function findTies(checkedPolicy: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, context: PolicyContext) {
   const isOnlyTied = (reason: Reason, truth = truthOfReason(reason)) =>
-    !hasConditions(truth) || truth.every(({ on }) => on === policyOrderInWords(checkedPolicy))
+    !hasConditions(truth) || truth.every(({ on }) => on === formatPolicyOrder(checkedPolicy))
   const pods = new Set(
     [checkedPolicy, ...rivals].flatMap(({ policy }) => samplePods(policySelectorAsPeer(policy), context)),
   )

@@ -5,7 +5,7 @@ import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey, atValue } from '../../../../yaml/path.ts'
 import { quoteValue } from '../../../quoting.ts'
 import { defineRule } from '../../../rule.ts'
-import { selectorErrorInWords, selectorFixes } from '../../../validation/selector-rejections.ts'
+import { formatSelectorError, selectorFixes } from '../../../validation/selector-rejections.ts'
 import { canonicalCidrFixes, formatSingleAddressCidr } from '../../cidr-words.ts'
 import { adminPolicyExample } from '../../lint/example.ts'
 import { allPolicyRules, policySpecPath } from '../../parts.ts'
@@ -49,7 +49,7 @@ export default defineRule<PolicyContext>()({
     for (const error of selectors.flatMap(selector =>
       selector ? validateSelector(selector, '', { values: true }) : [],
     ))
-      report('selector', error.at, { reason: selectorErrorInWords(error) }, forReview(selectorFixes(error)))
+      report('selector', error.at, { reason: formatSelectorError(error) }, forReview(selectorFixes(error)))
     for (const { ipBlock, path } of peers) {
       const cidr = ipBlock && parseCidr(ipBlock.cidr)
       if (!cidr?.strict || cidr.mapped || !hasHostBits(cidr) || isBetaAdminPolicy(object)) continue

@@ -2,16 +2,16 @@ import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
 import { formatNamespaceName, formatShortList, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
-import { conditionsInWords, hasConditions } from '../../../truth.ts'
+import { formatConditions, hasConditions } from '../../../truth.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
 import type { Peer, PeerTarget } from '../../model.ts'
 import type { FailedRequirement, PeerResult } from '../results.ts'
 
 /** Why a peer matches the end, or does not: "the pod matches, but the namespace has no label "team", expected team=ops". */
-export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endpoint): string {
+export function formatPeerMatchPhrase({ cause, peer, matches }: PeerResult, end: Endpoint): string {
   switch (cause.type) {
     case 'selected':
-      return `selects ${end.title}${hasConditions(matches) ? `, if ${conditionsInWords(matches)}` : ''}`
+      return `selects ${end.title}${hasConditions(matches) ? `, if ${formatConditions(matches)}` : ''}`
     case 'in-block':
       return `${cause.address} is in ${quoteIfNeeded(cause.cidr)}`
     case 'not-a-pod':
@@ -21,9 +21,9 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
         ? `the labels match, but the peer selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
         : `selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
     case 'namespace-labels':
-      return `${fitting('pod', peer, end)}the namespace ${unmetByNamespaceInWords(cause.unmet, end)}${byNameInWords(cause.unmet, end)}`
+      return `${fitting('pod', peer, end)}the namespace ${formatUnmetByNamespace(cause.unmet, end)}${formatByName(cause.unmet, end)}`
     case 'pod-labels':
-      return `${fitting('namespace', peer, end)}the pod has ${unmetRequirementInWords(cause.unmet)}`
+      return `${fitting('namespace', peer, end)}the pod has ${formatUnmetRequirement(cause.unmet)}`
     case 'outside':
       return `${cause.address} is not in ${quoteIfNeeded(cause.cidr)}`
     case 'excepted':
@@ -40,8 +40,8 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
       return `selects pods, but ${end.title} uses hostNetwork and counts as its node`
     case 'target':
       return cause.isLookupMissing
-        ? `${peerTargetInWords(cause.target)} needs a dns rule, through which Cilium learns its addresses`
-        : `${peerTargetInWords(cause.target)} ${matches === true ? 'includes' : matches ? 'may include' : 'does not include'} ${end.title}`
+        ? `${formatPeerTarget(cause.target)} needs a dns rule, through which Cilium learns its addresses`
+        : `${formatPeerTarget(cause.target)} ${matches === true ? 'includes' : matches ? 'may include' : 'does not include'} ${end.title}`
     case 'not-a-cidr':
       return `${quoteIfNeeded(cause.cidr)} is not a CIDR range`
     case 'not-an-address':
@@ -51,7 +51,7 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
   }
 }
 
-export const peerTargetInWords = (peerTarget: PeerTarget): string =>
+export const formatPeerTarget = (peerTarget: PeerTarget): string =>
   peerTarget.type === 'nodes'
     ? 'its set of nodes'
     : peerTarget.type === 'entity'
@@ -59,13 +59,13 @@ export const peerTargetInWords = (peerTarget: PeerTarget): string =>
       : `the name ${quoteIfNeeded(peerTarget.written)}`
 
 /** Words what the namespace of an end has instead of a label. If no file has the namespace, that is only assumed. */
-export function unmetByNamespaceInWords(unmet: FailedRequirement, end: Endpoint): string {
+export function formatUnmetByNamespace(unmet: FailedRequirement, end: Endpoint): string {
   const isAssumed = end.type === 'pod' && end.isNamespaceAssumed && unmet.had === undefined
-  return `${isAssumed ? 'is assumed to have' : 'has'} ${unmetRequirementInWords(unmet)}`
+  return `${isAssumed ? 'is assumed to have' : 'has'} ${formatUnmetRequirement(unmet)}`
 }
 
 /** "app=web, expected app=api"; follows the word "has". */
-export function unmetRequirementInWords({ wanted, had, isDropped }: FailedRequirement): string {
+export function formatUnmetRequirement({ wanted, had, isDropped }: FailedRequirement): string {
   const { key } = wanted
   if (isDropped) return `no label ${quoteValue(key)} for Cilium, which ignores it`
   const actualLabel = had === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(had)}`
@@ -101,7 +101,7 @@ function isByName({ wanted, had }: FailedRequirement, end: Endpoint): boolean {
     : wanted.operator === 'In' && wanted.values.includes(end.namespace)
 }
 
-const byNameInWords = (unmet: FailedRequirement, end: Endpoint): string =>
+const formatByName = (unmet: FailedRequirement, end: Endpoint): string =>
   isByName(unmet, end) ? `; its name is in the label ${NAMESPACE_NAME_LABEL}` : ''
 
 /** Whether the peer would match except for one condition. */

@@ -6,19 +6,19 @@ import type { RequestedPort } from '../port-result.ts'
 import type { PortCause, PortResult } from '../results.ts'
 
 /** "TCP 5432", "TCP 8000-8090", "TCP http", "every TCP port" */
-export function policyPortInWords(port: PolicyPort): string {
+export function formatPolicyPort(port: PolicyPort): string {
   const protocol = port.isAnyProtocol ? 'port' : quoteIfNeeded(protocolOfPort(port))
   if (port.port === undefined) return port.isAnyProtocol ? 'every port' : `every ${protocol} port`
   const number = typeof port.port === 'string' ? quoteIfNeeded(port.port) : String(port.port)
   return `${protocol} ${number}${port.endPort === undefined ? '' : `-${port.endPort}`}`
 }
 
-export const requestedPortInWords = ({ protocol, port }: RequestedPort): string => `${protocol} ${port}`
+export const formatRequestedPort = ({ protocol, port }: RequestedPort): string => `${protocol} ${port}`
 
 /** Why a port is the requested one, or is not: "TCP 5433, not TCP 5432". */
-export function portCauseInWords({ port, cause }: PortResult, asked: RequestedPort, destination: Endpoint): string {
+export function formatPortCause({ port, cause }: PortResult, asked: RequestedPort, destination: Endpoint): string {
   const name = typeof port.port === 'string' ? quoteIfNeeded(port.port) : ''
-  const portText = policyPortInWords(port)
+  const portText = formatPolicyPort(port)
   switch (cause.type) {
     case 'same':
     case 'within':
@@ -29,9 +29,9 @@ export function portCauseInWords({ port, cause }: PortResult, asked: RequestedPo
       return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}`
     case 'protocol':
     case 'number':
-      return `${portText}, not ${requestedPortInWords(asked)}${nearnessInWords(cause)}`
+      return `${portText}, not ${formatRequestedPort(asked)}${formatNearness(cause)}`
     case 'other-number':
-      return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${requestedPortInWords(asked)}`
+      return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${formatRequestedPort(asked)}`
     case 'other-protocol':
       return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? asked.protocol : quoteIfNeeded(protocolOfPort(port))}`
     case 'no-such-name':
@@ -44,7 +44,7 @@ export function portCauseInWords({ port, cause }: PortResult, asked: RequestedPo
 }
 
 /** ": only the protocol differs", ": 1 above the range"; "" if the difference is greater. */
-function nearnessInWords(cause: PortCause): string {
+function formatNearness(cause: PortCause): string {
   if (cause.type === 'protocol') return cause.numberFits ? ': only the protocol differs' : ''
   if (!isJustMissed(cause)) return ''
   return cause.missedBy > 0 ? `: ${cause.missedBy} above the range` : `: ${-cause.missedBy} below the range`

@@ -2,14 +2,14 @@ import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { truthToStepResult } from '../../../explanation.ts'
 import { formatShortList, unquoted } from '../../../quoting.ts'
-import { conditionsInWords, hasConditions, type Truth } from '../../../truth.ts'
+import { formatConditions, hasConditions, type Truth } from '../../../truth.ts'
 import { type Action, actionOfRule, networkRuleLabel } from '../../model.ts'
 import { findNearPeer, isNearMiss } from '../closest-rule.ts'
 import { isUnresolvedPortName } from '../port-result.ts'
 import type { NetworkPolicyRuleResult, PeerResult, PortResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
-import { peerMatchInWords } from './peer-words.ts'
-import { findNearestPort, policyPortInWords, portCauseInWords, requestedPortInWords } from './port-words.ts'
+import { formatPeerMatchPhrase } from './peer-words.ts'
+import { findNearestPort, formatPolicyPort, formatPortCause, formatRequestedPort } from './port-words.ts'
 
 /** A rule with its peers and ports. Its place is the part that decides. `isClosest`: it needs the smallest repair. */
 export function buildNetworkRuleStep(
@@ -30,7 +30,7 @@ export function buildNetworkRuleStep(
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
   const { reason, at, brief } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
   const isNear = side.isDeciding && side.verdict !== 'allowed' && isNearMiss(evaluation, side)
-  const miss = evaluation.peerMatches === false ? side.otherEnd.title : requestedPortInWords(asking.connection)
+  const miss = evaluation.peerMatches === false ? side.otherEnd.title : formatRequestedPort(asking.connection)
   return {
     role: 'rule',
     label: networkRuleLabel(rule),
@@ -69,8 +69,8 @@ function matchOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: 
   const peer = peers.find(({ matches }) => matches !== false)
   const port = ports.find(({ matches }) => matches !== false)
   const who = peer ? formatMatchingPeer(peer, side) : anyone(side)
-  const what = port ? portCauseInWords(port, asking.connection, asking.to) : 'every port'
-  const condition = hasConditions(matches) ? ` if ${conditionsInWords(matches)}` : ''
+  const what = port ? formatPortCause(port, asking.connection, asking.to) : 'every port'
+  const condition = hasConditions(matches) ? ` if ${formatConditions(matches)}` : ''
   const brief = `${effectOf(evaluation, side)}${condition}`
   return { reason: `${brief} (${who}; ${what})`, brief, at: atEntry(rule.path) }
 }
@@ -78,8 +78,8 @@ function matchOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: 
 /** "peer 1 selects shop/web". The rule states the conditions of a selector, so they are not repeated here. */
 function formatMatchingPeer(result: PeerResult, { otherEnd }: SideResult): string {
   const label = `peer ${result.peer.index + 1}`
-  if (result.cause.type !== 'selected') return `${label}: ${peerMatchInWords(result, otherEnd)}`
-  return hasConditions(result.matches) ? label : `${label} ${peerMatchInWords(result, otherEnd)}`
+  if (result.cause.type !== 'selected') return `${label}: ${formatPeerMatchPhrase(result, otherEnd)}`
+  return hasConditions(result.matches) ? label : `${label} ${formatPeerMatchPhrase(result, otherEnd)}`
 }
 
 const anyone = ({ side }: SideResult): string => (side === 'egress' ? 'any destination' : 'any source')
@@ -97,7 +97,7 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
   const near = findNearPeer(evaluation, side)
   const told = near ?? (peers.length === 1 ? peers[0] : undefined)
   if (!told) return { reason: `none of its ${peers.length} peers matches`, at: atEntry(rule.path) }
-  return { reason: peerMatchInWords(told, side.otherEnd), at: atValue(told.at) }
+  return { reason: formatPeerMatchPhrase(told, side.otherEnd), at: atValue(told.at) }
 }
 
 /** For a rule whose peers are not ruled out. An unknown address or label only may match. */
@@ -113,13 +113,13 @@ export function describePortMismatch(
   const verb = actionOfRule(rule) === 'Accept' ? 'allows' : 'is for'
   const [only, ...others] = ports
   if (only && others.length === 0) {
-    const words = portCauseInWords(only, connection, to)
+    const words = formatPortCause(only, connection, to)
     return isUnresolvedPortName(only.cause) ? lead + words : `${verb} ${words}`
   }
   const near = findNearestPort(ports)
-  if (near) return `${verb} ${portCauseInWords(near, connection, to)}`
-  const allowed = ports.map(({ port }) => policyPortInWords(port))
-  return `${verb} ${formatShortList(allowed, unquoted)}, not ${requestedPortInWords(connection)}`
+  if (near) return `${verb} ${formatPortCause(near, connection, to)}`
+  const allowed = ports.map(({ port }) => formatPolicyPort(port))
+  return `${verb} ${formatShortList(allowed, unquoted)}, not ${formatRequestedPort(connection)}`
 }
 
 const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>
@@ -128,13 +128,13 @@ const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>
 const peerStep = (evaluation: PeerResult, { otherEnd: peer }: SideResult): StepDraft => ({
   label: `peer ${evaluation.peer.index + 1}`,
   result: truthToStepResult(evaluation.matches),
-  reason: peerMatchInWords(evaluation, peer),
+  reason: formatPeerMatchPhrase(evaluation, peer),
   at: atValue(evaluation.at),
 })
 
 const portStep = (evaluation: PortResult, { connection, to }: ResolvedConnection): StepDraft => ({
   label: `port ${evaluation.port.index + 1}`,
   result: truthToStepResult(evaluation.matches),
-  reason: portCauseInWords(evaluation, connection, to),
+  reason: formatPortCause(evaluation, connection, to),
   at: atValue(evaluation.at),
 })

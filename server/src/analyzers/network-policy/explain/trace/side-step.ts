@@ -1,11 +1,11 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import { countInWords } from '../../../../base/wording.ts'
+import { formatQuantity } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { truthToStepResult } from '../../../explanation.ts'
-import { conditionsInWords, hasConditions } from '../../../truth.ts'
+import { formatConditions, hasConditions } from '../../../truth.ts'
 import { findLabelTypo } from '../../diagnosis/label-typo.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { TIERS } from '../../model.ts'
@@ -14,9 +14,9 @@ import { findRequirementUnmetByPod, findUnmetRequirement } from '../peer-result.
 import type { NetworkPolicyRuleResult, PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { buildMisspelledPolicyStep, findMisspelledPolicies } from './misspelled-policies.ts'
-import { unmetByNamespaceInWords, unmetRequirementInWords } from './peer-words.ts'
+import { formatUnmetByNamespace, formatUnmetRequirement } from './peer-words.ts'
 import { buildNetworkRuleStep, EFFECTS } from './rule-step.ts'
-import { policyAllows, policyRankInWords, sideInWords } from './side-words.ts'
+import { formatPolicyRank, formatSide, policyAllows } from './side-words.ts'
 
 const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
 
@@ -53,7 +53,7 @@ export function buildSideStep(
 function reasonOf(evaluated: SideResult): string {
   const { ruling } = evaluated
   if (ruling && evaluated.verdict !== 'depends') return `${ruling.policy.indexed.title} decides`
-  const words = sideInWords(evaluated) ?? 'policies apply only to pods, not to addresses'
+  const words = formatSide(evaluated) ?? 'policies apply only to pods, not to addresses'
   if (evaluated.why === 'other-engine') return `depends on ${words}`
   if (evaluated.verdict === 'depends' && evaluated.why !== 'policies') return `depends on the network plugin: ${words}`
   return evaluated.verdict === 'depends' ? `may be ${evaluated.likely}` : words
@@ -80,8 +80,8 @@ function policyStep(
   closest: NetworkPolicyRuleResult | undefined,
 ): StepDraft {
   const { indexed, rules, selects, isReached, isolates } = evaluation
-  const [rank, { result, reason }] = [policyRankInWords(indexed), resultOfPolicy(evaluation)]
-  const when = hasConditions(selects) && isReached ? `if ${conditionsInWords(selects)}, ` : ''
+  const [rank, { result, reason }] = [formatPolicyRank(indexed), resultOfPolicy(evaluation)]
+  const when = hasConditions(selects) && isReached ? `if ${formatConditions(selects)}, ` : ''
   const isCause = side.isDeciding && side.verdict === 'denied' && isolates && !side.ruling
   return {
     role: 'policy',
@@ -146,9 +146,9 @@ function otherSteps(
       (policies.every(({ rules }) => rules.length === 0) && isUnused()) ||
       findLabelTypo(policy.podSelector, [selectedEnd.labels])
     const isNear = unmet?.only && !elsewhere && api !== 'admin' && verdict === 'denied' && mayBeMeant()
-    const namespaceMismatch = elsewhere && `its namespace ${unmetByNamespaceInWords(elsewhere, selectedEnd)}`
+    const namespaceMismatch = elsewhere && `its namespace ${formatUnmetByNamespace(elsewhere, selectedEnd)}`
     const mismatch = unmet
-      ? `${selectedEnd.title} has ${unmetRequirementInWords(unmet)}`
+      ? `${selectedEnd.title} has ${formatUnmetRequirement(unmet)}`
       : (namespaceMismatch ?? 'does not select it')
     return {
       role: 'policy',
@@ -163,7 +163,7 @@ function otherSteps(
   return [
     {
       role: 'group',
-      label: countInWords(others.length, 'other policy'),
+      label: formatQuantity(others.length, 'other policy'),
       result: 'not-reached',
       reason: others.length === 1 ? 'selects other pods' : 'select other pods',
       at: atEntry(first.policy.podSelector.path),

@@ -8,7 +8,7 @@ import type { PlacedRule, PolicyResult, SideResult } from '../results.ts'
 import { EFFECTS } from './rule-step.ts'
 
 /** What decides on one end: "no policy selects it", "2 policies isolate it". undefined: an address. */
-export function sideInWords(evaluated: SideResult): string | undefined {
+export function formatSide(evaluated: SideResult): string | undefined {
   const { selectedEnd, otherEnd: peer, conditions } = evaluated
   switch (evaluated.why) {
     case 'address':
@@ -34,7 +34,7 @@ export function sideInWords(evaluated: SideResult): string | undefined {
       )}, which is not evaluated`
     case 'policies': {
       const count = listDenyingPolicies(evaluated).length
-      if (count === 0 && evaluated.verdict === 'allowed') return `${allowingRuleInWords(evaluated)} allows it`
+      if (count === 0 && evaluated.verdict === 'allowed') return `${formatAllowingRule(evaluated)} allows it`
       return `${count} ${count === 1 ? 'policy isolates' : 'policies isolate'} it`
     }
   }
@@ -47,22 +47,22 @@ export const listDenyingPolicies = ({ by, policies }: SideResult): PolicyResult[
 export const policyAllows = (evaluation: PolicyResult): boolean => evaluation.allows === true
 
 /** "Admin tier, priority 10"; undefined in the tier of NetworkPolicies. */
-export function policyRankInWords({ tier, policy }: IndexedPolicy): string | undefined {
+export function formatPolicyRank({ tier, policy }: IndexedPolicy): string | undefined {
   const priority = policy.extension?.priority
   return tier === 'NetworkPolicy' ? undefined : `${tier} tier${priority === undefined ? '' : `, priority ${priority}`}`
 }
 
 /** "rule 2 of ClusterNetworkPolicy guard (Admin tier, priority 10)" */
 export function formatNetworkRuleTitle(rule: NetworkPolicyRule, indexed: IndexedPolicy): string {
-  const rank = policyRankInWords(indexed)
+  const rank = formatPolicyRank(indexed)
   return `${networkRuleLabel(rule)} of ${indexed.title}${rank ? ` (${rank})` : ''}`
 }
 
-export const rulingInWords = ({ policy, evaluation: { rule } }: PlacedRule): string =>
+export const formatRuling = ({ policy, evaluation: { rule } }: PlacedRule): string =>
   `${formatNetworkRuleTitle(rule, policy.indexed)} ${EFFECTS[actionOfRule(rule)]}`
 
 /** "rule 2 of db/from-shop" */
-export function allowingRuleInWords({ policies, by, ruling }: SideResult): string {
+export function formatAllowingRule({ policies, by, ruling }: SideResult): string {
   if (ruling) return formatNetworkRuleTitle(ruling.evaluation.rule, ruling.policy.indexed)
   const { indexed, rules = [] } =
     by ?? policies.find(policyAllows) ?? policies.find(({ allows }) => allows !== false) ?? {}
@@ -72,7 +72,7 @@ export function allowingRuleInWords({ policies, by, ruling }: SideResult): strin
 }
 
 /** The text for an assumption. */
-export function assumptionInWords(
+export function formatAssumption(
   assumption: Assumption,
   { verdict, why, selectedEnd, otherEnd: peer, policies }: SideResult,
 ): string {

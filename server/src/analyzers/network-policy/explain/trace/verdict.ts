@@ -2,7 +2,7 @@ import type { Connection } from '../../../../api/request.ts'
 import { capitalize } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import type { Reason } from '../../../explanation.ts'
-import { conditionsInWords } from '../../../truth.ts'
+import { formatConditions } from '../../../truth.ts'
 import { type UnknownName, withUnknownNames } from '../../../unknown-names.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
 import { findClosestNetworkRule } from '../closest-rule.ts'
@@ -10,16 +10,16 @@ import type { OppositeVerdicts } from '../opposite-assumptions.ts'
 import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
-import { peerMatchInWords } from './peer-words.ts'
-import { requestedPortInWords } from './port-words.ts'
+import { formatPeerMatchPhrase } from './peer-words.ts'
+import { formatRequestedPort } from './port-words.ts'
 import { describePortMismatch, formatPeerMatch } from './rule-step.ts'
 import {
-  allowingRuleInWords,
-  assumptionInWords,
+  formatAllowingRule,
+  formatAssumption,
   formatNetworkRuleTitle,
+  formatRuling,
+  formatSide,
   listDenyingPolicies,
-  rulingInWords,
-  sideInWords,
 } from './side-words.ts'
 
 /** The sides that deny, or else those that are open, or else those whose rules allow the connection. */
@@ -64,12 +64,12 @@ export function describeConnectionVerdict(
   const isUnread = first.verdict === 'depends' && first.why !== 'policies'
   const likely = first.verdict === 'depends' ? first.likely : first.verdict
   const [text = '', ...details] = isUnread
-    ? [unreadInWords(first)]
+    ? [formatUnread(first)]
     : likely === 'denied'
-      ? deciding.flatMap(side => denialInWords(side, asking, opposites))
-      : [allowedInWords(deciding)]
+      ? deciding.flatMap(side => formatDenial(side, asking, opposites))
+      : [formatAllowed(deciding)]
   const open = first.verdict === 'depends' && !isUnread ? deciding.flatMap(({ conditions }) => conditions) : []
-  const conditions = [...caseConditions, ...(open.length > 0 ? [conditionsInWords(open)] : [])]
+  const conditions = [...caseConditions, ...(open.length > 0 ? [formatConditions(open)] : [])]
   // The text about a pod and its node already states that assumption.
   const exemptSide = likely === 'denied' ? undefined : findExemptSide(deciding)
   const isAboutNode = (isUnread ? first : exemptSide)?.why === 'node-local'
@@ -77,7 +77,7 @@ export function describeConnectionVerdict(
     assumptionsOfSide(side, cluster)
       .filter(assumption => assumption !== 'ipBlock-pod-ip' || !opposites.ipBlocks)
       .filter(assumption => assumption !== 'node-local' || side.why !== 'node-local' || !isAboutNode)
-      .map(assumption => assumptionInWords(assumption, side)),
+      .map(assumption => formatAssumption(assumption, side)),
   )
   const reason = {
     text,
@@ -106,7 +106,7 @@ function notesOn({ side, passes, ruling, policies, verdict }: SideResult): strin
   )
   const proxy = verdict === 'denied' ? undefined : allowing.find(({ rule }) => rule.filters?.length)
   return [
-    ...passed.map(pass => `${capitalize(side)} ${rulingInWords(pass)}`),
+    ...passed.map(pass => `${capitalize(side)} ${formatRuling(pass)}`),
     ...(proxy
       ? [
           `A proxy filters the requests for ${side} ${formatNetworkRuleTitle(proxy.rule, proxy.policy.indexed)}; this is not evaluated`,
@@ -118,8 +118,8 @@ function notesOn({ side, passes, ruling, policies, verdict }: SideResult): strin
 const rejectionsOf = ({ rejected }: SideResult): string[] =>
   rejected.map(({ title, policy }) => `${title} is left out; Cilium rejects it, because ${policy.extension?.rejection}`)
 
-const unreadInWords = (side: SideResult): string =>
-  `${side.why === 'other-engine' ? 'It is up to ' : ''}${sideInWords(side)}`
+const formatUnread = (side: SideResult): string =>
+  `${side.why === 'other-engine' ? 'It is up to ' : ''}${formatSide(side)}`
 
 const isOpenByDefault = ({ why }: SideResult): boolean => why === 'unselected' || why === 'unmatched'
 
@@ -131,13 +131,13 @@ function findExemptSide(sides: readonly SideResult[]): SideResult | undefined {
   return sides.find(side => !isOpenByDefault(side) && side.why !== 'address')
 }
 
-function allowedInWords(sides: readonly SideResult[]): string {
+function formatAllowed(sides: readonly SideResult[]): string {
   const passing = sides.find(isPassing)
-  if (passing?.ruling) return `${capitalize(passing.side)} ${rulingInWords(passing.ruling)}`
-  const rules = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${allowingRuleInWords(side)}` : []))
+  if (passing?.ruling) return `${capitalize(passing.side)} ${formatRuling(passing.ruling)}`
+  const rules = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${formatAllowingRule(side)}` : []))
   if (rules.length > 0) return capitalize(`${rules.join(' and ')} allow${rules.length > 1 ? '' : 's'} it`)
   const exemptSide = findExemptSide(sides)
-  const sideText = exemptSide && sideInWords(exemptSide)
+  const sideText = exemptSide && formatSide(exemptSide)
   const open = sides.filter(isOpenByDefault).map(({ side, selectedEnd }) => `${selectedEnd.title} for ${side}`)
   const lead = sides.some(({ why }) => why === 'unmatched') ? 'No rule denies it, and no' : 'No'
   return (
@@ -150,12 +150,12 @@ function allowedInWords(sides: readonly SideResult[]): string {
 
 /** The sentence that says why a side denies the connection; undefined if it does not. */
 export const describeDenialCause = (side: SideResult, asking: ResolvedConnection): string | undefined =>
-  side.verdict === 'denied' ? denialInWords(side, asking, {})[0] : undefined
+  side.verdict === 'denied' ? formatDenial(side, asking, {})[0] : undefined
 
 /** The rule to change, and then what its peer lacks, unless a line of `opposites` says so. */
-function denialInWords(evaluated: SideResult, asking: ResolvedConnection, opposites: OppositeVerdicts): string[] {
+function formatDenial(evaluated: SideResult, asking: ResolvedConnection, opposites: OppositeVerdicts): string[] {
   const { side, selectedEnd, otherEnd: peerEndpoint, ruling } = evaluated
-  if (ruling) return [`${capitalize(side)} ${rulingInWords(ruling)}`]
+  if (ruling) return [`${capitalize(side)} ${formatRuling(ruling)}`]
   const closest = findClosestNetworkRule(evaluated)
   const policies = listDenyingPolicies(evaluated)
   if (!closest) {
@@ -182,8 +182,8 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection, opposi
   const isRepeated = near?.cause.type === 'namespace-labels' && opposites.namespaceLabels !== undefined
   const direction = side === 'egress' ? 'to' : 'from'
   return [
-    `${title} allows ${ports.length > 0 ? requestedPortInWords(asking.connection) : 'every port'}, but not ${direction} ${peerEndpoint.title}`,
-    ...(near && !isRepeated ? [`Peer ${near.peer.index + 1}: ${peerMatchInWords(near, peerEndpoint)}`] : []),
+    `${title} allows ${ports.length > 0 ? formatRequestedPort(asking.connection) : 'every port'}, but not ${direction} ${peerEndpoint.title}`,
+    ...(near && !isRepeated ? [`Peer ${near.peer.index + 1}: ${formatPeerMatchPhrase(near, peerEndpoint)}`] : []),
   ]
 }
 

@@ -11,7 +11,7 @@ import { CLUSTER_WIDE } from '../../evaluate/policies.ts'
 import { matchPolicySelector } from '../../evaluate/selection.ts'
 import {
   correctTypoFix,
-  labelsInWords,
+  formatLabelsPhrase,
   listSelectingLabels,
   selectWorkloadFixes,
   spareSelectorsFixes,
@@ -77,7 +77,7 @@ export const ciliumOwnPods = defineCheck<PolicyContext>()({
 function reportNamesake(selector: LabelSelector, workload: Workload, report: Report): void {
   const { kind, name, object, podPath } = workload
   const related = [{ object, at: atKey(podPath), message: `The labels of the pods of ${kind} "${name}"` }]
-  const data = { kind, name, labels: labelsInWords(listSelectingLabels(workload)) }
+  const data = { kind, name, labels: formatLabelsPhrase(listSelectingLabels(workload)) }
   report('namesake', atKey(selector.path), data, { related, fixes: selectWorkloadFixes(selector, workload) })
 }
 

@@ -4,10 +4,10 @@ import { atEntry, atKey, atValue } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
-import { absentRulesInWords } from '../../evaluate/granted.ts'
+import { formatAbsentRules } from '../../evaluate/granted.ts'
 import type { BindingResult } from '../../evaluate/results.ts'
 import type { GrantedRole } from '../../rbac-index.ts'
-import { roleRuleInWords, subjectInWords } from '../../words.ts'
+import { formatRoleRule, formatSubject } from '../../words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 
 /** A binding that matches the user: its subject, its role, and the role's rules. `isClosest`: the reason is about it. */
@@ -21,7 +21,7 @@ export function buildBindingStep(evaluation: BindingResult, request: RequestAttr
           role: answer === true ? 'rule' : 'condition',
           label: 'subject',
           result: 'match',
-          reason: subjectInWords(subject, binding.namespace),
+          reason: formatSubject(subject, binding.namespace),
           at: atEntry(subject.path),
           ...(subject.kind !== 'Group' && { repeats: true }),
         },
@@ -31,7 +31,7 @@ export function buildBindingStep(evaluation: BindingResult, request: RequestAttr
     role: 'policy',
     label: title,
     result: truthToStepResult(answer),
-    reason: bindingResultInWords(evaluation, request),
+    reason: formatBindingResult(evaluation, request),
     ...(!hasConditions(answer) && { brief: answer ? 'grants the role' : denialBrief(evaluation, isClosest) }),
     at: atEntry([...model.path, 'roleRef']),
     object,
@@ -48,7 +48,7 @@ function denialBrief({ given, nearest }: BindingResult, isClosest: boolean): str
 }
 
 /** "grants Role shop/pod-reader: rule 1 allows it" */
-export function bindingResultInWords(evaluation: BindingResult, request: RequestAttributes): string {
+export function formatBindingResult(evaluation: BindingResult, request: RequestAttributes): string {
   const { given, rule, scope, subject } = evaluation
   if (rule) {
     const start = `grants ${given.title}${given.role ? `: rule ${rule.index + 1} allows it` : ', which allows it'}`
@@ -56,13 +56,13 @@ export function bindingResultInWords(evaluation: BindingResult, request: Request
       return `${start}, if the namespace that the template fills in is ${quoteIfNeeded(request.namespace)}`
     return evaluation.answer === true || !subject ? start : `${start}, if the template fills in this user`
   }
-  if (!given.complete) return `grants ${given.title}, ${unknownRoleInWords(given)}`
+  if (!given.complete) return `grants ${given.title}, ${formatUnknownRole(given)}`
   if (!given.role && !given.isDefault) return `grants ${given.title}, which does not exist`
   return `grants ${given.title}, which ${given.rules.length === 0 ? 'has no rules' : 'does not allow it'}`
 }
 
 /** What is unknown about a role. */
-export function unknownRoleInWords({ isUnnamed, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
+export function formatUnknownRole({ isUnnamed, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
   if (isCut) return 'which aggregates too many roles and rules to evaluate'
   if (isUnnamed) return 'which is not named in these files'
   if (role) return 'which is partly filled in by a template or could not be read'
@@ -78,12 +78,12 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
   const reason = rule
     ? role
       ? `rule ${rule.index + 1} allows it`
-      : `allows ${roleRuleInWords(rule.rule)}`
+      : `allows ${formatRoleRule(rule.rule)}`
     : complete
       ? role || given.isDefault
         ? 'no rule allows it'
         : 'does not exist'
-      : unknownRoleInWords(given).replace(/^which is /, '')
+      : formatUnknownRole(given).replace(/^which is /, '')
   if (!role)
     return { label: title, result, reason, at: atEntry([...binding.model.path, 'roleRef']), object: binding.object }
   const markedRule = isClosest ? evaluation.nearest()?.rule.effective : undefined
@@ -112,8 +112,8 @@ export function buildOutOfScopeStep(
     role: 'policy',
     label: title,
     result: 'no-match',
-    reason: `applies only in ${bindingNamespaceInWords(evaluation)}`,
-    brief: evaluation.answer === false ? 'no rule allows it' : `only in ${bindingNamespaceInWords(evaluation)}`,
+    reason: `applies only in ${formatBindingNamespace(evaluation)}`,
+    brief: evaluation.answer === false ? 'no rule allows it' : `only in ${formatBindingNamespace(evaluation)}`,
     ...(evaluation.rule && { near: true }),
     at: atKey([...model.metadata.path, 'namespace']),
     object,
@@ -122,13 +122,13 @@ export function buildOutOfScopeStep(
   }
 }
 
-export const bindingNamespaceInWords = ({ binding }: BindingResult): string =>
+export const formatBindingNamespace = ({ binding }: BindingResult): string =>
   binding.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(binding.namespace)}`
 
 /** Either the rules of the role are unknown, or who has them. */
 export function describeBindingUncertainty({ given, rule, binding }: BindingResult): string {
   if (rule) return `what a template fills in for ${binding.title}`
-  if (given.isCut) return `the rules of ${given.title}, ${unknownRoleInWords(given)}`
+  if (given.isCut) return `the rules of ${given.title}, ${formatUnknownRole(given)}`
   if (given.role) return `what a template fills in for ${given.title}`
-  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : absentRulesInWords(given)}`
+  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : formatAbsentRules(given)}`
 }

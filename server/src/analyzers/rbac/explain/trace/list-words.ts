@@ -3,7 +3,7 @@ import { hasConditions } from '../../../truth.ts'
 import type { ListResult, NearRule } from '../../evaluate/results.ts'
 
 /** Why a list of a rule does not match: "watch is not among get, list", "pods does not include pods/log". */
-export function listResultInWords({ list, answer, cause, wanted, had, item }: ListResult): string {
+export function formatListResult({ list, answer, cause, wanted, had, item }: ListResult): string {
   if (item !== undefined) return groupOrText(list, item)
   if (hasConditions(answer)) return 'depends on what the template fills in'
   switch (cause.type) {
@@ -27,8 +27,8 @@ export function listResultInWords({ list, answer, cause, wanted, had, item }: Li
 }
 
 /** Why a rule narrowly fails, after the rule's name: 'lacks "watch" in its verbs'. */
-export function nearRuleInWords({ list }: NearRule): string {
-  if (list.cause.type !== 'plain') return `does not allow it: ${listResultInWords(list)}`
+export function formatNearRule({ list }: NearRule): string {
+  if (list.cause.type !== 'plain') return `does not allow it: ${formatListResult(list)}`
   return `lacks ${list.had === '' ? 'the core group' : quoteValue(list.had)} in its ${list.list}`
 }
 
@@ -40,9 +40,9 @@ function noPattern(list: ListResult['list'], item: string, had: string): string 
 }
 
 function notAmong(list: ListResult['list'], had: string, wanted: readonly string[]): string {
-  const inWords = (text: string) => groupOrText(list, text)
+  const format = (text: string) => groupOrText(list, text)
   if (wanted.length === 0) return 'nothing is listed'
-  return `${inWords(had)} is not ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted, inWords)}`
+  return `${format(had)} is not ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted, format)}`
 }
 
 const groupOrText = (list: ListResult['list'], text: string): string =>

@@ -8,8 +8,8 @@ import type { EffectiveRule } from '../../aggregate.ts'
 import { evaluateRoleRule } from '../../evaluate/evaluate-rule.ts'
 import type { ListResult, RuleResult } from '../../evaluate/results.ts'
 import type { PolicyRule } from '../../model.ts'
-import { roleRuleInWords } from '../../words.ts'
-import { listResultInWords } from './list-words.ts'
+import { formatRoleRule } from '../../words.ts'
+import { formatListResult } from './list-words.ts'
 
 /** The results of a role's rules, up to the one that allows the request. `closest` needs the smallest repair. */
 export function buildRoleRuleSteps(
@@ -28,7 +28,7 @@ function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
   const missed = lists.filter(listResult => listResult.answer === false)
   const failed = missed.find(isTarget) ?? missed[0] ?? lists.find(listResult => hasConditions(listResult.answer))
   const isOpen = hasConditions(answer)
-  const reason = failed && !isOpen ? `${failed.list}: ${listResultInWords(failed)}` : grantInWords(rule, lists)
+  const reason = failed && !isOpen ? `${failed.list}: ${formatListResult(failed)}` : formatGrant(rule, lists)
   return {
     role: 'rule',
     label: `rule ${index + 1}${from ? ` (from ${from.title})` : ''}`,
@@ -56,15 +56,15 @@ const briefOf = ({ list, had }: ListResult): string =>
 const objectOf = ({ from }: EffectiveRule): { object?: KubernetesObject } => (from ? { object: from.object } : {})
 
 /** "allows get on pods (core)": the items of the rule that match. */
-function grantInWords(rule: PolicyRule, lists: readonly ListResult[]): string {
+function formatGrant(rule: PolicyRule, lists: readonly ListResult[]): string {
   const matched = Object.fromEntries(lists.map(({ list, item }) => [list, item === undefined ? [] : [item]]))
-  return `allows ${roleRuleInWords({ ...rule, ...matched })}`
+  return `allows ${formatRoleRule({ ...rule, ...matched })}`
 }
 
 const listStep = (evaluation: ListResult): StepDraft => ({
   label: evaluation.list,
   result: truthToStepResult(evaluation.answer),
-  reason: listResultInWords(evaluation),
+  reason: formatListResult(evaluation),
   at: atValue(evaluation.at),
   repeats: true,
 })

@@ -6,17 +6,17 @@ import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import type { UnboundRole } from '../../evaluate/results.ts'
 import type { AnnotationPreview, PreviewAnnotation } from '../../sdewan/explain/results.ts'
-import { nearRuleInWords } from './list-words.ts'
+import { formatNearRule } from './list-words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 
 /** "Role shop/reader has no binding. Once it is bound, rule 1 allows it" */
-export const unboundRoleInWords = (unbound: UnboundRole, preview?: PreviewAnnotation): string =>
-  `${unbound.role.title} has no binding. Once it is bound, ${outcomeInWords(unbound, preview?.(unbound.role))}`
+export const formatUnboundRole = (unbound: UnboundRole, preview?: PreviewAnnotation): string =>
+  `${unbound.role.title} has no binding. Once it is bound, ${formatOutcome(unbound, preview?.(unbound.role))}`
 
-function outcomeInWords({ role, rule, nearest, isInScope }: UnboundRole, annotation?: AnnotationPreview): string {
+function formatOutcome({ role, rule, nearest, isInScope }: UnboundRole, annotation?: AnnotationPreview): string {
   if (!rule) {
     const near = nearest()
-    return near ? `rule ${near.rule.effective.index + 1} still ${nearRuleInWords(near)}` : 'still no rule allows it'
+    return near ? `rule ${near.rule.effective.index + 1} still ${formatNearRule(near)}` : 'still no rule allows it'
   }
   const name = `rule ${rule.index + 1}`
   if (!isInScope) {
@@ -42,7 +42,7 @@ export function buildUnboundRoleStep(
     role: 'policy',
     label: role.title,
     result: 'no-match',
-    reason: `no binding; once it is bound, ${outcomeInWords(unbound, annotation)}`,
+    reason: `no binding; once it is bound, ${formatOutcome(unbound, annotation)}`,
     brief: 'no binding',
     ...(isClosest && { near: true, decides: true }),
     at: atValue([...role.model.metadata.path, 'name']),

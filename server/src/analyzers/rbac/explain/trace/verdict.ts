@@ -1,5 +1,5 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import { countInWords } from '../../../../base/wording.ts'
+import { formatQuantity } from '../../../../base/wording.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import type { Reason } from '../../../explanation.ts'
@@ -7,13 +7,13 @@ import { quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import { type BindingResult, type RbacDecision, ruleIndexOfResult } from '../../evaluate/results.ts'
 import type { PreviewAnnotation } from '../../sdewan/explain/results.ts'
-import { subjectInWords } from '../../words.ts'
-import { bindingNamespaceInWords, bindingResultInWords, unknownRoleInWords } from './binding-step.ts'
-import { nearRuleInWords } from './list-words.ts'
-import { unboundRoleInWords } from './unbound-role.ts'
+import { formatSubject } from '../../words.ts'
+import { formatBindingNamespace, formatBindingResult, formatUnknownRole } from './binding-step.ts'
+import { formatNearRule } from './list-words.ts'
+import { formatUnboundRole } from './unbound-role.ts'
 
 /** "Rule 1 of ClusterRole viewer allows it" */
-export function rbacDecisionInWords(
+export function formatRbacDecision(
   decision: RbacDecision,
   request: RequestAttributes,
   preview?: PreviewAnnotation,
@@ -23,28 +23,28 @@ export function rbacDecisionInWords(
   if (byDefault) return { text: `Every cluster grants ${byDefault.role} to ${byDefault.subject}` }
   if (request.user === undefined) return { text: 'Authentication failed, so there is no user' }
   const [first, ...more] = bindings.filter(({ answer }) => (decision.allowed ? answer === true : hasConditions(answer)))
-  if (!first) return { text: denialInWords(decision, request, preview), notes: namesakeNotes(decision, request) }
+  if (!first) return { text: formatDenial(decision, request, preview), notes: namesakeNotes(decision, request) }
   const { binding, given, rule } = first
   const others =
     more.length > 0
       ? [
-          `${countInWords(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`,
+          `${formatQuantity(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`,
         ]
       : []
-  if (decision.allowed) return { text: grantInWords(first), notes: others }
+  if (decision.allowed) return { text: formatGrant(first), notes: others }
   if (rule || (given.role && !given.isCut))
     return {
       text: `A template fills in part of ${binding.title} or its role`,
-      notes: [`It ${bindingResultInWords(first, request)}`, ...others],
+      notes: [`It ${formatBindingResult(first, request)}`, ...others],
     }
   return {
-    text: `${binding.title} grants ${given.title}, ${unknownRoleInWords(given)}`,
-    notes: [...others, `Otherwise it is denied: ${denialInWords(decision, request, preview)}`],
+    text: `${binding.title} grants ${given.title}, ${formatUnknownRole(given)}`,
+    notes: [...others, `Otherwise it is denied: ${formatDenial(decision, request, preview)}`],
   }
 }
 
 /** If the names are long, only the tree has the binding. */
-function grantInWords(evaluation: BindingResult): string {
+function formatGrant(evaluation: BindingResult): string {
   const { binding, given } = evaluation
   const number = ruleIndexOfResult(evaluation)
   const short = `${number === undefined ? '' : `Rule ${number + 1} of `}${given.title} allows it`
@@ -64,27 +64,27 @@ export function findClosestBinding(
   return namespace === '' ? (misplaced ?? near) : (near ?? misplaced)
 }
 
-function denialInWords(decision: RbacDecision, request: RequestAttributes, preview?: PreviewAnnotation): string {
+function formatDenial(decision: RbacDecision, request: RequestAttributes, preview?: PreviewAnnotation): string {
   const { bindings, unbound } = decision
   const closest = findClosestBinding(decision, request)
-  if (closest) return closest.scope === false ? outsideInWords(closest, request) : nearInWords(closest)
+  if (closest) return closest.scope === false ? formatOutside(closest, request) : formatNear(closest)
   const known = bindings.filter(({ answer }) => answer === false)
   if (known.length > 0) return notGranted(known)
-  if (unbound[0]) return unboundRoleInWords(unbound[0], preview)
+  if (unbound[0]) return formatUnboundRole(unbound[0], preview)
   return `No ${bindings.length > 0 ? 'other ' : ''}binding applies to this user or their groups`
 }
 
 /** Never advises a ClusterRoleBinding: the role may allow far more than the request. */
-const outsideInWords = (evaluation: BindingResult, { namespace }: RequestAttributes): string =>
+const formatOutside = (evaluation: BindingResult, { namespace }: RequestAttributes): string =>
   namespace === ''
     ? `No role allows it cluster-wide, and ${evaluation.binding.title} applies only in its namespace`
-    : `${evaluation.binding.title} applies only in ${bindingNamespaceInWords(evaluation)}, not in ${quoteIfNeeded(namespace)}`
+    : `${evaluation.binding.title} applies only in ${formatBindingNamespace(evaluation)}, not in ${quoteIfNeeded(namespace)}`
 
-function nearInWords({ binding, given, nearest }: BindingResult): string {
+function formatNear({ binding, given, nearest }: BindingResult): string {
   const near = nearest()
   if (!near) return `${binding.title} grants ${given.title}, which does not exist`
   const where = given.role ? `Rule ${near.rule.effective.index + 1} of ${given.title}` : given.title
-  return `${where} ${nearRuleInWords(near)}`
+  return `${where} ${formatNearRule(near)}`
 }
 
 function notGranted(bindings: readonly BindingResult[]): string {
@@ -104,8 +104,7 @@ function namesakeNotes({ bindings, outside, forOthers }: RbacDecision, { user = 
     binding.model.subjects
       .filter(({ name }) => name === account.name)
       .map(
-        subject =>
-          `${binding.title} is for ${subjectInWords(subject, binding.namespace)}, which only has the same name`,
+        subject => `${binding.title} is for ${formatSubject(subject, binding.namespace)}, which only has the same name`,
       ),
   )
   return notes.slice(0, 1)

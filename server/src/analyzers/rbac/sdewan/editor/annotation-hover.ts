@@ -19,20 +19,20 @@ export function bucketNameHover(
   const [first, holder, key, ...rest] = path.slice(object.path.length)
   if (first !== 'metadata' || rest.length > 0 || part !== 'key') return undefined
   if (isGuardedObject(object, names)) {
-    return holder === 'labels' && key === names.label ? labelInWords(names) : undefined
+    return holder === 'labels' && key === names.label ? formatLabel(names) : undefined
   }
   if (holder !== 'annotations' || key !== names.annotation) return undefined
   const annotation = readBucketAnnotation(object, names.annotation)
-  return annotation && joinParagraphs(GENERAL, annotationInWords(annotation, names))
+  return annotation && joinParagraphs(GENERAL, formatAnnotation(annotation, names))
 }
 
 const GENERAL =
   'The labels of the objects that users and service accounts with this role can write; groups are ignored. A webhook checks them after RBAC, for create, update, patch and delete, but never for reads.'
 
-const labelInWords = ({ label, annotation }: BucketNames): string =>
+const formatLabel = ({ label, annotation }: BucketNames): string =>
   `The bucket of the object: a webhook allows writes only for users whose roles allow this bucket in ${inlineCode(annotation)}. Without ${inlineCode(label)}, RBAC alone decides who can write the object.`
 
-function annotationInWords(annotation: Annotation, names: BucketNames): string {
+function formatAnnotation(annotation: Annotation, names: BucketNames): string {
   const { state, grants } = annotation
   if (state === 'unknown') return 'A template fills it in.'
   if (state === 'absent') return 'It is empty and allows nothing.'

@@ -24,7 +24,7 @@ export function bucketAnnotationHover(
   if (index !== undefined && value === undefined) return undefined
   const skipped =
     problems.length > 0 ? 'The webhook ignores the whole annotation, because it is not valid JSON.' : undefined
-  const description = value === undefined ? entryInWords(entry, names) : valueInWords(value, entry, names)
+  const description = value === undefined ? formatEntry(entry, names) : formatValue(value, entry, names)
   return { markdown: joinParagraphs(skipped, description), span: spot.span }
 }
 
@@ -35,30 +35,30 @@ const entryAt = (entries: readonly BucketEntry[], key: string | number | undefin
 
 const WRITES = 'create, update, patch and delete'
 
-function entryInWords(entry: BucketEntry, names: BucketNames): string {
+function formatEntry(entry: BucketEntry, names: BucketNames): string {
   const { key, values, lost } = entry
   if (lost) return `${inlineCode(key)} is repeated below, and only the last one counts.`
   const patterns = values.flatMap(({ pattern }) => (pattern ? [pattern] : []))
   const { matched } = evaluateBucketKey(key, names)
   if (matched.length === 0) return `${inlineCode(key)} matches no guarded resource, so the entry allows nothing.`
   if (patterns.length === 0)
-    return `${resourcesInWords(key, matched)}\n\nThe list is empty, so the entry allows nothing.`
-  return `${resourcesInWords(key, matched)}\n\nAllows ${WRITES} of objects ${labelsInWords(patterns, names)}, if RBAC also allows it.`
+    return `${formatResources(key, matched)}\n\nThe list is empty, so the entry allows nothing.`
+  return `${formatResources(key, matched)}\n\nAllows ${WRITES} of objects ${formatLabels(patterns, names)}, if RBAC also allows it.`
 }
 
-function valueInWords(value: string, entry: BucketEntry, names: BucketNames): string {
+function formatValue(value: string, entry: BucketEntry, names: BucketNames): string {
   const { matched } = evaluateBucketKey(entry.key, names)
   if (matched.length === 0) return `Allows nothing, because ${inlineCode(entry.key)} matches no guarded resource.`
-  return `Allows ${WRITES} of ${formatShortList(matched, inlineCode)} ${labelsInWords([value], names)}, if RBAC also allows it.`
+  return `Allows ${WRITES} of ${formatShortList(matched, inlineCode)} ${formatLabels([value], names)}, if RBAC also allows it.`
 }
 
-function resourcesInWords(key: string, matched: readonly string[]): string {
+function formatResources(key: string, matched: readonly string[]): string {
   if (matched.length === 1 && matched[0] === key) return `Objects of ${inlineCode(key)}.`
   const resourceList = matched.map(inlineCode).join(', ')
   return `${inlineCode(key)} matches ${matched.length} guarded resource${matched.length === 1 ? '' : 's'}: ${resourceList}.`
 }
 
-const labelsInWords = (patterns: readonly string[], { label }: BucketNames): string =>
+const formatLabels = (patterns: readonly string[], { label }: BucketNames): string =>
   patterns.some(isMatchAllPattern)
     ? `with any label ${inlineCode(label)}`
     : `whose label ${inlineCode(label)} matches ${joinShortList(patterns, 'or', inlineCode)}`

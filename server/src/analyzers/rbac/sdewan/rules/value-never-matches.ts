@@ -8,7 +8,7 @@ import { isNullNode } from '../entries.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
 import { atEntryKey, editAnnotationJson, removeBucketEntry } from '../json-edits.ts'
 import { findBucketValueFault } from '../label-values.ts'
-import { bucketValueFaultInWords, bucketValueFixes } from '../value-words.ts'
+import { bucketValueFixes, formatBucketValueFault } from '../value-words.ts'
 
 const impossibleValue = defineCheck<RbacContext>()({
   messages: {
@@ -27,7 +27,7 @@ const impossibleValue = defineCheck<RbacContext>()({
         report(
           'found',
           annotation.at(inside, node),
-          { value: quoteValue(pattern), fault: bucketValueFaultInWords(fault) },
+          { value: quoteValue(pattern), fault: formatBucketValueFault(fault) },
           { fixes },
         )
       }
