@@ -111,9 +111,7 @@ async function printAddresses(options: DownloadOptions, terminal: Terminal): Pro
   await terminal.out(sources.map(lineOf).sort().join(''))
   if (sources.length === 0) terminal.err(NOTHING)
   else
-    terminal.err(
-      `whichrule: ${formatQuantity(sources.length, 'source')} to download. Downloads can name further ones.`,
-    )
+    terminal.err(`whichrule: ${formatQuantity(sources.length, 'source')} to download. Downloads can name further ones.`)
 }
 
 const lineOf = (source: RemoteSource): string => `${toPrintableLine(formatRemoteSource(source))}\n`

@@ -103,8 +103,7 @@ export function formatDiffTotals(given: Diff, optInCount = 0): string {
     sum(permissions.filter(permission => permission.change === change)),
   )
   const subjects = distinct(permissions.map(({ subject }) => formatSubjectName(subject)))
-  const whose =
-    subjects.length > 2 ? formatQuantity(subjects.length, 'subject') : formatShortList(subjects, unquoted)
+  const whose = subjects.length > 2 ? formatQuantity(subjects.length, 'subject') : formatShortList(subjects, unquoted)
   const count = <T>(items: readonly T[], passes: (item: T) => unknown) => items.filter(passes).length
   const linesThatCount = (total: DraftLine['counts']) => count(connections, ({ counts }) => counts === total)
   const [isolated, deselected] = [linesThatCount('isolated'), linesThatCount('deselected')]

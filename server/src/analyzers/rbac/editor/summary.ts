@@ -1,4 +1,4 @@
-import { formatQuantity, formatMore } from '../../../base/wording.ts'
+import { formatMore, formatQuantity } from '../../../base/wording.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
