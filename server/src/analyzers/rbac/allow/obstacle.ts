@@ -93,7 +93,7 @@ const mayGrant = prefilter(
     (text.includes(verb) && !text.includes('resources')),
 )
 
-const joinCorrections = (corrections: readonly RuleCorrection[], grant: Grant): Remedy => ({
+const joinCorrections = (corrections: readonly RuleCorrection[], grant: GrantDescriber): Remedy => ({
   ...joinRemedies(corrections.map(grant.byCorrection)),
   correction: {
     mayClose: change =>
@@ -108,7 +108,7 @@ const joinCorrections = (corrections: readonly RuleCorrection[], grant: Grant): 
 const isCoveredBy = ({ rule, namespace }: PermissionChange, rules: readonly GrantedRule[]): boolean =>
   findUncoveredPermissions(toPolicyRule(rule), namespace, rules.map(toPolicyRule)).length === 0
 
-function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: Grant): Remedy[] {
+function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: GrantDescriber): Remedy[] {
   const byRole = assignRulesToRoles(needs, grantee)
   const forNewRole = byRole.get(undefined)
   const inRoles = [...byRole].flatMap(([role, rules]) => (role ? { role, rules } : []))
@@ -155,7 +155,7 @@ const joinRemedies = (parts: readonly Remedy[]): Remedy => ({
 })
 
 /** These grant exactly what is missing. A person is also offered the same without the names of the objects. */
-function remediesForRequests(needs: readonly Need[], grantee: Grantee, grant: Grant): Remedy[] {
+function remediesForRequests(needs: readonly Need[], grantee: Grantee, grant: GrantDescriber): Remedy[] {
   const exact = needs.map(({ permission }) => toSingleRule(permission, permission.name !== ''))
   const nameless = exact.map(({ resourceNames, ...rule }) => rule)
   const isAnyNameOffered = !parseServiceAccountUser(grantee.user) && exact.some(({ resourceNames }) => resourceNames)
@@ -173,7 +173,7 @@ interface Extension {
 }
 
 /** Makes the remedies that give rules to one user, with their titles and dangers. */
-interface Grant {
+interface GrantDescriber {
   inRoles(extensions: readonly Extension[]): Remedy[]
   /** Default: in the namespace in which they are missing. */
   inNewRole(rules: readonly GrantedRule[], namespace?: string): Remedy
@@ -181,7 +181,7 @@ interface Grant {
   describe: DescribeGrant
 }
 
-function createGrant(grantee: Grantee, context: ExplainContext): Grant {
+function createGrant(grantee: Grantee, context: ExplainContext): GrantDescriber {
   const { user, groups, index } = grantee
   const held = () => collectGrants(user, groups, index).rules.map(({ effective }) => effective.rule)
   const describe: DescribeGrant = (rules, namespace) => ({

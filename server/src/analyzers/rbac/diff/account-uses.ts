@@ -12,7 +12,7 @@ import { formatKindAndName, mapVersions, otherVersion, type Suspect, type Versio
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { Compared, DiffDraft } from '../../diff.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import type { Holding } from './holdings.ts'
+import type { Grant } from './grants.ts'
 
 /** A workload or Secret that has an account which it did not have. */
 export interface NewAccountUse {
@@ -28,7 +28,7 @@ export interface AccountChanges {
   renamedHolders: ReadonlyMap<string, string>
 }
 
-type Holdings = Versions<ReadonlyMap<string, Holding[]>>
+type Grants = Versions<ReadonlyMap<string, Grant[]>>
 
 export const holderOfAccount = ({ namespace, account }: Pick<AccountUse, 'namespace' | 'account'>): string =>
   `User ${userOfAccount(namespace, account)}`
@@ -39,14 +39,10 @@ const identityOf = ({ object, namespace, name }: AccountUse): string => `${objec
  * Pairs the workloads and token Secrets of both versions. A workload that replaces one with its account and images
  * is not new. One that gets a token for the first time is.
  */
-export function findAccountChanges(
-  compared: Compared,
-  indexes: Versions<RbacIndex>,
-  holdings: Holdings,
-): AccountChanges {
+export function findAccountChanges(compared: Compared, indexes: Versions<RbacIndex>, grants: Grants): AccountChanges {
   const uses = mapVersions(version => distinctUses(listAccountUses(compared[version].context.cluster)))
   const changed = mapVersions(version => withoutCounterparts(uses[version], uses[otherVersion(version)], keyOfUse))
-  const renamedHolders = findRenamedHolders(uses, changed, indexes, holdings)
+  const renamedHolders = findRenamedHolders(uses, changed, indexes, grants)
   const currentHolderOf = (use: AccountUse) => renamedHolders.get(holderOfAccount(use)) ?? holderOfAccount(use)
   const earlierUses = new Map(
     changed.before.filter(({ name, hasToken }) => name !== '' && hasToken).map(use => [identityOf(use), use]),
@@ -101,13 +97,13 @@ function findRenamedHolders(
   uses: Versions<readonly AccountUse[]>,
   changed: Versions<readonly AccountUse[]>,
   indexes: Versions<RbacIndex>,
-  holdings: Holdings,
+  grants: Grants,
 ): Map<string, string> {
   const renamed = new Map<string, string>()
   if (changed.before.length === 0 || changed.after.length === 0) return renamed
   const declared = mapVersions(version => listDeclaredHolders(indexes[version]))
   const named = mapVersions(
-    version => new Set([...declared[version], ...holdings[version].keys(), ...uses[version].map(holderOfAccount)]),
+    version => new Set([...declared[version], ...grants[version].keys(), ...uses[version].map(holderOfAccount)]),
   )
   const candidates = mapVersions(version =>
     changed[version].filter(
@@ -143,7 +139,7 @@ const listDeclaredHolders = ({ serviceAccounts }: RbacIndex): Set<string> =>
 export function findAccountGaps(
   newUses: readonly NewAccountUse[],
   index: RbacIndex,
-  holdings: ReadonlyMap<string, Holding[]>,
+  grants: ReadonlyMap<string, Grant[]>,
   { after, changes }: Compared,
 ): NonNullable<DiffDraft['notCompared']> {
   if (newUses.length === 0) return []
@@ -151,7 +147,7 @@ export function findAccountGaps(
   return newUses.flatMap(({ use, earlierAccount, suspect }) => {
     const holder = holderOfAccount(use)
     // Every namespace has the account "default".
-    const isInFiles = use.account === 'default' || holdings.has(holder) || declared.has(holder)
+    const isInFiles = use.account === 'default' || grants.has(holder) || declared.has(holder)
     const hasGap =
       earlierAccount !== undefined &&
       mayBeInGap(after.context.cluster, ['RoleBinding', 'ClusterRoleBinding'], use.namespace)

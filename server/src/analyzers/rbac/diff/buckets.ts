@@ -11,7 +11,7 @@ import type { GuardedWrite } from '../sdewan/explain/results.ts'
 import type { BucketNames } from '../sdewan/names.ts'
 import { bucketPatternCovers } from '../sdewan/pattern.ts'
 import { allowedBucketPatterns, UNKNOWN_BUCKETS } from '../sdewan/writable.ts'
-import { appliesInNamespace, type Holding, nameOfHolder, rulesOfHoldings } from './holdings.ts'
+import { appliesInNamespace, type Grant, nameOfHolder, rulesOfGrants } from './grants.ts'
 import { findUncoveredPermissions } from './single-permissions.ts'
 
 /** The webhook fails for deletecollection, whatever the bucket is. */
@@ -30,7 +30,7 @@ export interface BucketGrant {
 }
 
 export function listBucketGrants(
-  holdings: readonly Holding[],
+  holdings: readonly Grant[],
   version: Version,
   index: RbacIndex,
   names: BucketNames,
@@ -57,10 +57,10 @@ export function listBucketGrants(
   return distinctBy(grants, ({ namespace, resource, patterns }) => JSON.stringify([namespace, resource, patterns]))
 }
 
-const patternsIn = (grants: readonly BucketGrant[], namespace: string, resource: string): string[] => [
+const patternsIn = (bucketGrants: readonly BucketGrant[], namespace: string, resource: string): string[] => [
   ...new Set(
-    grants.flatMap(grant =>
-      grant.resource === resource && appliesInNamespace(grant, namespace) ? grant.patterns : [],
+    bucketGrants.flatMap(bucketGrant =>
+      bucketGrant.resource === resource && appliesInNamespace(bucketGrant, namespace) ? bucketGrant.patterns : [],
     ),
   ),
 ]
@@ -68,41 +68,39 @@ const patternsIn = (grants: readonly BucketGrant[], namespace: string, resource:
 /** The buckets of a single permission; undefined if the webhook does not limit it, or not alike for all members or resources. */
 export function bucketsOfPermission(
   single: GrantedRule,
-  { holder, namespace }: Holding,
-  grants: readonly BucketGrant[],
+  { holder, namespace }: Grant,
+  bucketGrants: readonly BucketGrant[],
   names: BucketNames,
 ) {
   const { apiGroups: [group] = [], resources: [item] = [], verbs: [verb = ''] = [] } = single
   if (group !== names.group || !['*', ...WRITES].includes(verb) || !holder.startsWith('User ')) return undefined
   const patternLists = names.resources
     .filter(resource => item === '*' || item === resource)
-    .map(resource => patternsIn(grants, namespace, resource))
+    .map(resource => patternsIn(bucketGrants, namespace, resource))
   return new Set(patternLists.map(String)).size === 1 ? patternLists[0] : undefined
 }
 
 /** One version of a user: the roles, also those of its groups, and the patterns. */
 interface Writer {
-  holdings: readonly Holding[]
-  grants: readonly BucketGrant[]
+  grants: readonly Grant[]
+  bucketGrants: readonly BucketGrant[]
   /** The writes that the change is meant to allow. */
   wantedBuckets: readonly { write: GuardedWrite; rule: GrantedRule }[]
 }
 
 /** The buckets that only `writer` can write, without those that `bucketsOfPermission` shows with a changed permission. */
 export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group }: BucketNames) =>
-  writer.grants.flatMap(({ holder, resource, patterns, suspects, ...grant }) =>
-    writer.holdings.flatMap(holding => {
+  writer.bucketGrants.flatMap(({ holder, resource, patterns, suspects, ...grant }) =>
+    writer.grants.flatMap(holding => {
       const namespace = holding.namespace || grant.namespace
       if (!appliesInNamespace(grant, namespace)) return []
-      const old = patternsIn(otherWriter.grants, namespace, resource)
+      const old = patternsIn(otherWriter.bucketGrants, namespace, resource)
       const fresh = patterns.filter(
         grantedPattern => !old.some(pattern => bucketPatternCovers(pattern, grantedPattern)),
       )
       const isNarrower = namespace !== holding.namespace
       if (fresh.length === 0 && !isNarrower) return []
-      const others = rulesOfHoldings(
-        otherWriter.holdings.filter(otherHolding => appliesInNamespace(otherHolding, namespace)),
-      )
+      const others = rulesOfGrants(otherWriter.grants.filter(otherGrant => appliesInNamespace(otherGrant, namespace)))
       return writesOf(holding, group, resource).flatMap(({ rule, effective }) => {
         const isNew = findUncoveredPermissions(toPolicyRule(rule), namespace, others).length > 0
         const wantedFor = (bucket: string) =>
@@ -114,14 +112,14 @@ export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group 
         )
         const dependsOn = grant.isUnknown ? [FILLED_IN.on] : []
         return buckets.length > 0
-          ? { holding: { ...holding, holder, namespace }, effective, rule, buckets, dependsOn, suspects }
+          ? { grant: { ...holding, holder, namespace }, effective, rule, buckets, dependsOn, suspects }
           : []
       })
     }),
   )
 
-const writesOf = (holding: Holding, group: string, resource: string) =>
-  holding.given.rules.flatMap(effective => {
+const writesOf = (grant: Grant, group: string, resource: string) =>
+  grant.given.rules.flatMap(effective => {
     const { resourceNames } = effective.rule
     const requestTarget = {
       apiGroups: [group],

@@ -20,7 +20,7 @@ import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
 import type { BucketNames } from '../sdewan/names.ts'
 import { type BucketGrant, bucketsOfPermission } from './buckets.ts'
 import { type Budget, STEPS } from './budget.ts'
-import { describeHoldingGaps, type Holding, indexHoldingsByNamespace, rulesOfHoldings } from './holdings.ts'
+import { describeGrantGaps, type Grant, indexGrantsByNamespace, rulesOfGrants } from './grants.ts'
 import { joinGrantedRules } from './join-rules.ts'
 import { describeNewDanger, serializeHolderTraits } from './new-dangers.ts'
 import { findUncoveredPermissions, listAllowedNames } from './single-permissions.ts'
@@ -30,10 +30,10 @@ import { hasAllEntries, serializeBindingUnknowns, serializeRuleUnknowns } from '
 export interface Holder {
   version: Version
   index: RbacIndex
-  directHoldings: readonly Holding[]
+  directGrants: readonly Grant[]
   /** Also through its groups. */
-  holdings: readonly Holding[]
-  grants: readonly BucketGrant[]
+  grants: readonly Grant[]
+  bucketGrants: readonly BucketGrant[]
   /** What is not listed in a namespace: it is meant to gain it, or another entry implies it. */
   leftOut(namespace: string): readonly PolicyRule[]
   wantedBuckets: ReturnType<typeof findMissingBuckets>
@@ -50,7 +50,7 @@ interface Part extends Permission {
   dependsOn: string[]
 }
 
-export type HeldPart = Part & { holding: Holding; buckets: string[] | undefined; suspects?: Suspect[] }
+export type HeldPart = Part & { grant: Grant; buckets: string[] | undefined; suspects?: Suspect[] }
 
 /** What the holders of one cluster share. */
 export interface SharedWork {
@@ -63,95 +63,93 @@ export interface SharedWork {
 
 const TOO_MANY = `permissions that are not compared, because the changed rules of the role grant more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
 
-/** The permissions of the holder's own roles that these holdings of the other version lack. */
-export function listGrantedParts(holder: Holder, otherHoldings: readonly Holding[], shared: SharedWork): HeldPart[] {
-  const othersIn = indexHoldingsByNamespace(otherHoldings)
+/** The permissions of the holder's own roles that these grants of the other version lack. */
+export function listGrantedParts(holder: Holder, otherGrants: readonly Grant[], shared: SharedWork): HeldPart[] {
+  const othersIn = indexGrantsByNamespace(otherGrants)
   // Until kube-apiserver restarts, a replaced default role has only the rules in the files.
-  const writtenIn = indexHoldingsByNamespace(otherHoldings.filter(({ isRestored }) => !isRestored))
+  const writtenIn = indexGrantsByNamespace(otherGrants.filter(({ isRestored }) => !isRestored))
   const comparedIn = memoize((_namespace: string) => new Set<string>())
-  return holder.directHoldings.flatMap(holding => {
-    const others = withSameUnknowns((holding.isRestored ? othersIn : writtenIn)(holding.namespace), holding)
-    const compared = comparedIn(holding.namespace)
+  return holder.directGrants.flatMap(grant => {
+    const others = withSameUnknowns((grant.isRestored ? othersIn : writtenIn)(grant.namespace), grant)
+    const compared = comparedIn(grant.namespace)
     let count = 0
-    const parts = listMissingRules(others, holding).flatMap((effective): Part[] => {
+    const parts = listMissingRules(others, grant).flatMap((effective): Part[] => {
       count += countPermissions(effective.rule)
       if (count > INPUT_LIMITS.listedPermissions) return [{ effective, ...createUnknownPart(TOO_MANY, holder, others) }]
       // A permission is only listed with the first rule that grants it, so a repeated rule adds nothing.
-      const key = `${isTemplated(effective, holding)} ${keyOfRule(effective, holding)}`
+      const key = `${isTemplated(effective, grant)} ${keyOfRule(effective, grant)}`
       if (compared.has(key)) return []
       compared.add(key)
-      return partsOf(effective, holding, others, holder, shared)
+      return partsOf(effective, grant, others, holder, shared)
     })
-    return [...parts, ...partsOfUnknownRole(holding, others, holder)].map(part => ({
+    return [...parts, ...partsOfUnknownRole(grant, others, holder)].map(part => ({
       ...part,
-      holding,
-      buckets: bucketsOfPermission(part.rule, holding, holder.grants, shared.names),
+      grant,
+      buckets: bucketsOfPermission(part.rule, grant, holder.bucketGrants, shared.names),
     }))
   })
 }
 
-const unknownsOfBinding = ({ bound }: Holding): string => (bound ? serializeBindingUnknowns(bound) : '')
+const unknownsOfBinding = ({ bound }: Grant): string => (bound ? serializeBindingUnknowns(bound) : '')
 
-/** Leaves out the holdings whose binding has other variables, because they can be for another subject or role. */
-function withSameUnknowns(others: readonly Holding[], holding: Holding): readonly Holding[] {
-  const unknowns = unknownsOfBinding(holding)
-  return unknowns === ''
-    ? others
-    : others.filter(otherHolding => ['', unknowns].includes(unknownsOfBinding(otherHolding)))
+/** Leaves out the grants whose binding has other variables, because they can be for another subject or role. */
+function withSameUnknowns(others: readonly Grant[], grant: Grant): readonly Grant[] {
+  const unknowns = unknownsOfBinding(grant)
+  return unknowns === '' ? others : others.filter(otherGrant => ['', unknowns].includes(unknownsOfBinding(otherGrant)))
 }
 
-const keyOfRule = (effective: EffectiveRule, { given }: Holding): string =>
+const keyOfRule = (effective: EffectiveRule, { given }: Grant): string =>
   roleRuleKey(effective.rule) + serializeRuleUnknowns(effective, given)
 
 const keysByRules = new WeakMap<readonly EffectiveRule[], ReadonlySet<string>>()
 
-function ruleKeysOf(holding: Holding): ReadonlySet<string> {
-  const { rules } = holding.given
-  const keys = keysByRules.get(rules) ?? new Set(rules.map(effective => keyOfRule(effective, holding)))
+function ruleKeysOf(grant: Grant): ReadonlySet<string> {
+  const { rules } = grant.given
+  const keys = keysByRules.get(rules) ?? new Set(rules.map(effective => keyOfRule(effective, grant)))
   keysByRules.set(rules, keys)
   return keys
 }
 
 /** Whether one of the roles has exactly the rule with this key. */
-const ruleFinderOf = memoizeByObject((holdings: readonly Holding[]) =>
-  memoize((key: string) => holdings.some(holding => ruleKeysOf(holding).has(key))),
+const ruleFinderOf = memoizeByObject((grants: readonly Grant[]) =>
+  memoize((key: string) => grants.some(grant => ruleKeysOf(grant).has(key))),
 )
 
-/** The rules of a holding that none of the others has in the same form. */
-export function listMissingRules(others: readonly Holding[], holding: Holding): EffectiveRule[] {
+/** The rules of a grant that none of the others has in the same form. */
+export function listMissingRules(others: readonly Grant[], grant: Grant): EffectiveRule[] {
   const hasRule = ruleFinderOf(others)
-  return holding.given.rules.filter(effective => !hasRule(keyOfRule(effective, holding)))
+  return grant.given.rules.filter(effective => !hasRule(keyOfRule(effective, grant)))
 }
 
-const isTemplated = ({ from }: EffectiveRule, { given, bound }: Holding): boolean =>
+const isTemplated = ({ from }: EffectiveRule, { given, bound }: Grant): boolean =>
   [from ?? given.role, bound?.binding].some(source => source && canDifferFromText(source.object))
 
 /** The permissions of one rule that the others lack. A rule is only broken down once for all holders that are alike. */
 function partsOf(
   effective: EffectiveRule,
-  holding: Holding,
-  others: readonly Holding[],
+  grant: Grant,
+  others: readonly Grant[],
   holder: Holder,
   shared: SharedWork,
 ): Part[] {
-  const { namespace, condition = [] } = holding
+  const { namespace, condition = [] } = grant
   const { budget, brokenDownRules, numberOf } = shared
-  const place = () => listHoldingSuspects(holding, effective, holder.version)[0]
-  const rules = { other: listCoveringRules(others, effective, holding), leftOut: holder.leftOut(namespace) }
-  const heldRules = rulesOfHoldings(holder.holdings)
+  const place = () => listGrantSuspects(grant, effective, holder.version)[0]
+  const rules = { other: listCoveringRules(others, effective, grant), leftOut: holder.leftOut(namespace) }
+  const heldRules = rulesOfGrants(holder.grants)
   if (!budget.spend(rules.other.length + rules.leftOut.length + heldRules.length, place)) return []
   const key = JSON.stringify([
-    [holder.version, numberOf(effective.rule), namespace, serializeHolderTraits(holding.holder, effective.rule)],
+    [holder.version, numberOf(effective.rule), namespace, serializeHolderTraits(grant.holder, effective.rule)],
     [rules.other.map(numberOf), rules.leftOut.map(roleRuleKey), heldRules.filter(canImpersonate).map(numberOf)],
   ])
   const steps = countPermissions(effective.rule) * (STEPS.breakDown + rules.other.length + rules.leftOut.length)
   if (!brokenDownRules.has(key) && budget.spend(steps, place))
-    brokenDownRules.set(key, joinIfMany(breakDown(effective.rule, rules, holding, holder), shared.names))
+    brokenDownRules.set(key, joinIfMany(breakDown(effective.rule, rules, grant, holder), shared.names))
   const permissions = brokenDownRules.get(key) ?? []
   if (!budget.spend(permissions.length * STEPS.list, place)) return []
   // What is granted now is certain, but a role that no file shows may still grant what is lost.
-  const unknown = holder.version === 'before' ? others.flatMap(describeHoldingGaps) : []
-  const dependsOn = [...new Set([isTemplated(effective, holding) ? FILLED_IN.on : [], condition, unknown].flat())]
+  const unknown = holder.version === 'before' ? others.flatMap(describeGrantGaps) : []
+  const dependsOn = [...new Set([isTemplated(effective, grant) ? FILLED_IN.on : [], condition, unknown].flat())]
   return permissions.map(permission => ({ ...permission, effective, dependsOn }))
 }
 
@@ -159,12 +157,12 @@ function partsOf(
 const canImpersonate = ({ verbs }: PolicyRule): boolean => verbs.includes('impersonate') || verbs.includes('*')
 
 /** The rules that can cover this one. One placeholder only covers another if they are written alike. */
-function listCoveringRules(others: readonly Holding[], effective: EffectiveRule, { given }: Holding): PolicyRule[] {
+function listCoveringRules(others: readonly Grant[], effective: EffectiveRule, { given }: Grant): PolicyRule[] {
   const unknowns = serializeRuleUnknowns(effective, given)
-  if (unknowns === '') return rulesOfHoldings(others)
-  return others.flatMap(otherHolding =>
-    otherHolding.given.rules
-      .filter(otherRule => ['', unknowns].includes(serializeRuleUnknowns(otherRule, otherHolding.given)))
+  if (unknowns === '') return rulesOfGrants(others)
+  return others.flatMap(otherGrant =>
+    otherGrant.given.rules
+      .filter(otherRule => ['', unknowns].includes(serializeRuleUnknowns(otherRule, otherGrant.given)))
       .map(({ rule }) => rule),
   )
 }
@@ -172,10 +170,10 @@ function listCoveringRules(others: readonly Holding[], effective: EffectiveRule,
 function breakDown(
   policyRule: PolicyRule,
   rules: Record<'other' | 'leftOut', readonly PolicyRule[]>,
-  { namespace, holder }: Holding,
-  { version, holdings, index }: Holder,
+  { namespace, holder }: Grant,
+  { version, grants, index }: Holder,
 ): Permission[] {
-  const recipient = { holder, namespace, index, earlierRules: rules.other, heldRules: () => rulesOfHoldings(holdings) }
+  const recipient = { holder, namespace, index, earlierRules: rules.other, heldRules: () => rulesOfGrants(grants) }
   return findUncoveredPermissions(policyRule, namespace, [...rules.other, ...rules.leftOut]).map(rule =>
     version === 'after'
       ? { rule, danger: describeNewDanger(rule, recipient) }
@@ -199,37 +197,37 @@ const keyOfIncompleteRole = ({ title, role }: GrantedRole): string =>
   `${title} ${role !== undefined && hasAllEntries(role)}`
 
 const incompleteRoleKeys = memoizeByObject(
-  (holdings: readonly Holding[]) =>
-    new Set(holdings.flatMap(({ given }) => (given.complete ? [] : keyOfIncompleteRole(given)))),
+  (grants: readonly Grant[]) =>
+    new Set(grants.flatMap(({ given }) => (given.complete ? [] : keyOfIncompleteRole(given)))),
 )
 
 /** A role whose rules are unknown, if the other version does not grant it as one. */
-function partsOfUnknownRole(holding: Holding, others: readonly Holding[], holder: Holder): Part[] {
-  const { role } = holding.given
-  if (incompleteRoleKeys(others).has(keyOfIncompleteRole(holding.given))) return []
-  const parts = describeHoldingGaps(holding).map(reason => createUnknownPart(reason, holder, others))
+function partsOfUnknownRole(grant: Grant, others: readonly Grant[], holder: Holder): Part[] {
+  const { role } = grant.given
+  if (incompleteRoleKeys(others).has(keyOfIncompleteRole(grant.given))) return []
+  const parts = describeGrantGaps(grant).map(reason => createUnknownPart(reason, holder, others))
   // Each permission with a placeholder has its own part, which says whether it may be dangerous.
   return role && hasAllEntries(role) ? parts.map(({ danger, ...part }) => part) : parts
 }
 
 /** An unknown gain may be dangerous, unless the holder could already do everything. */
-function createUnknownPart(reason: string, { version }: Holder, others: readonly Holding[]): Part {
-  const mayBeDangerous = version === 'after' && !rulesOfHoldings(others).some(allowsEverything)
+function createUnknownPart(reason: string, { version }: Holder, others: readonly Grant[]): Part {
+  const mayBeDangerous = version === 'after' && !rulesOfGrants(others).some(allowsEverything)
   return { rule: { verbs: [] }, dependsOn: [reason], ...(mayBeDangerous && { danger: UNKNOWN_DANGER }) }
 }
 
 const allowsEverything = ({ verbs, apiGroups, resources, resourceNames }: PolicyRule): boolean =>
   [verbs, apiGroups, resources].every(entries => entries.includes('*')) && resourceNames.length === 0
 
-/** Whether these holdings grant a part, or its unknown role. They are those that count in its namespace. */
-export function isPartGranted({ rule, holding }: HeldPart, holdings: readonly Holding[]): boolean {
-  if (rule.verbs?.length === 0) return holdings.some(({ given }) => given.title === holding.given.title)
-  return findUncoveredPermissions(toPolicyRule(rule), holding.namespace, rulesOfHoldings(holdings)).length === 0
+/** Whether these grants grant a part, or its unknown role. They are those that count in its namespace. */
+export function isPartGranted({ rule, grant }: HeldPart, grants: readonly Grant[]): boolean {
+  if (rule.verbs?.length === 0) return grants.some(({ given }) => given.title === grant.given.title)
+  return findUncoveredPermissions(toPolicyRule(rule), grant.namespace, rulesOfGrants(grants)).length === 0
 }
 
 /** A new subject or binding causes all that its role grants. A label can make a role a part of another one. */
-export function listHoldingSuspects(
-  { given, bound, condition }: Holding,
+export function listGrantSuspects(
+  { given, bound, condition }: Grant,
   effective: EffectiveRule | undefined,
   version: Version,
 ): Suspect[] {

@@ -12,11 +12,11 @@ import { createNameLimiter } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { holderOfAccount } from './account-uses.ts'
-import { type Holding, subjectOfHolder } from './holdings.ts'
+import { type Grant, subjectOfHolder } from './grants.ts'
 import { bindsUnknownRole, describeDangerOfHolder, listRuleEscalations } from './single-permissions.ts'
 
 /** Who gains a permission, and where. */
-export interface Recipient extends Pick<Holding, 'holder' | 'namespace'> {
+export interface Recipient extends Pick<Grant, 'holder' | 'namespace'> {
   /** Its rules in this namespace before the change. */
   earlierRules: readonly PolicyRule[]
   /** All its rules after the change. */

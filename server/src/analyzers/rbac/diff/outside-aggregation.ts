@@ -5,22 +5,22 @@ import { mapVersions, VERSIONS, type Versions } from '../../../objects/changes.t
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { type Holding, holderOfRole } from './holdings.ts'
+import { type Grant, holderOfRole } from './grants.ts'
 
 /**
- * The holdings of the unknown roles that select labels which no known role selects, by holder. Any label can be selected,
+ * The grants of the unknown roles that select labels which no known role selects, by holder. Any label can be selected,
  * so this is a heuristic: by convention, the key of such a label has the word "aggregate".
  */
-export function groupOutsideHoldings(indexes: Versions<RbacIndex>): Versions<ReadonlyMap<string, Holding[]>> {
+export function groupOutsideGrants(indexes: Versions<RbacIndex>): Versions<ReadonlyMap<string, Grant[]>> {
   const selectors = VERSIONS.flatMap(version => listSelectors(indexes[version]))
   const isForOutside = ([key, value]: [string, string]) =>
     /aggregat/i.test(key) && value !== 'false' && !selectors.some(selector => namesLabel(selector, key, value))
   return mapVersions(version => {
     const index = indexes[version]
     const clusterRoles = index.roles.filter(({ model }) => model.kind === 'ClusterRole')
-    const holdings = clusterRoles.flatMap(({ model: { kind, metadata } }) =>
+    const grants = clusterRoles.flatMap(({ model: { kind, metadata } }) =>
       [...metadata.labels].filter(isForOutside).map(
-        ([key, value]): Holding => ({
+        ([key, value]): Grant => ({
           holder: holderOfRole(displayText(`that selects ${key}=${value}`)),
           namespace: '',
           given: index.resolve({ kind, name: metadata.name }, ''),
@@ -29,7 +29,7 @@ export function groupOutsideHoldings(indexes: Versions<RbacIndex>): Versions<Rea
         }),
       ),
     )
-    return groupBy(holdings, ({ holder }) => holder)
+    return groupBy(grants, ({ holder }) => holder)
   })
 }
 

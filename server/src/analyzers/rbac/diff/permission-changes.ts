@@ -27,24 +27,24 @@ import {
   type Holder,
   isPartGranted,
   listGrantedParts,
-  listHoldingSuspects,
+  listGrantSuspects,
   listMissingRules,
   type SharedWork,
 } from './granted-parts.ts'
 import {
   createNumbering,
-  distinctHoldings,
-  groupHoldingsByHolder,
-  type Holding,
+  distinctGrants,
+  type Grant,
+  groupGrantsByHolder,
   holderOfRole,
-  indexHoldingsByNamespace,
+  indexGrantsByNamespace,
   listHolderAndGroups,
-  rulesOfHoldings,
+  rulesOfGrants,
   subjectOfHolder,
-} from './holdings.ts'
+} from './grants.ts'
 import { joinGrantedRules } from './join-rules.ts'
 import { describeNewDanger } from './new-dangers.ts'
-import { groupOutsideHoldings } from './outside-aggregation.ts'
+import { groupOutsideGrants } from './outside-aggregation.ts'
 import { toSingleRule } from './single-permissions.ts'
 import { noteUnboundRoles } from './unbound-roles.ts'
 
@@ -54,7 +54,7 @@ type Entry = EntryDraft<PermissionChange>
 interface Comparison extends SharedWork {
   indexes: Versions<RbacIndex>
   /** By holder. A renamed account has its new name in both versions. */
-  holdings: Versions<ReadonlyMap<string, Holding[]>>
+  grants: Versions<ReadonlyMap<string, Grant[]>>
   renamedHolders: ReadonlyMap<string, string>
   changes: ObjectChanges
 }
@@ -64,13 +64,13 @@ const OVER_BUDGET = 'further permissions, because the changed roles have too man
 export function* diffPermissions(compared: Compared): Task<DiffDraft> {
   const { changes } = compared
   const indexes = mapVersions(version => indexUnguardedRbac(compared[version].objects, compared[version].context))
-  const outside = groupOutsideHoldings(indexes)
-  const holdings = mapVersions(version => new Map([...groupHoldingsByHolder(indexes[version]), ...outside[version]]))
-  const { newUses, renamedHolders } = findAccountChanges(compared, indexes, holdings)
-  const renamedHoldings = new Map([...holdings.before].map(([name, held]) => [renamedHolders.get(name) ?? name, held]))
+  const outside = groupOutsideGrants(indexes)
+  const grants = mapVersions(version => new Map([...groupGrantsByHolder(indexes[version]), ...outside[version]]))
+  const { newUses, renamedHolders } = findAccountChanges(compared, indexes, grants)
+  const renamedGrants = new Map([...grants.before].map(([name, held]) => [renamedHolders.get(name) ?? name, held]))
   const comparison: Comparison = {
     indexes,
-    holdings: { ...holdings, before: renamedHoldings },
+    grants: { ...grants, before: renamedGrants },
     renamedHolders,
     changes,
     names: resolveBucketNames(compared.after.context.bucketPermission),
@@ -86,21 +86,21 @@ export function* diffPermissions(compared: Compared): Task<DiffDraft> {
   return {
     permissions,
     notCompared: [
-      ...findAccountGaps(newUses, indexes.after, holdings.after, compared),
+      ...findAccountGaps(newUses, indexes.after, grants.after, compared),
       ...(skipped ? [{ reason: OVER_BUDGET, cause: changes.causes([skipped])[0] }] : []),
     ],
-    notes: noteUnboundRoles(indexes, holdings.after, changes),
+    notes: noteUnboundRoles(indexes, grants.after, changes),
   }
 }
 
 function* changesOfHolders(comparison: Comparison, compared: Compared): Task<Entry[]> {
-  const { indexes, holdings } = comparison
-  const holders = new Set([...holdings.after.keys(), ...holdings.before.keys()])
+  const { indexes, grants } = comparison
+  const holders = new Set([...grants.after.keys(), ...grants.before.keys()])
   const { objects, context } = compared.before
   const except = compared.except.filter(request => 'verb' in request)
   const needed = except.flatMap(request => findMissingPermissions(request, indexes.before, context))
   const buckets = except.length > 0 ? findMissingBuckets(except, objects, indexes.before, context) : []
-  const changed = [...holders].filter(name => !isSameHoldings(holdings.before.get(name), holdings.after.get(name)))
+  const changed = [...holders].filter(name => !isSameGrants(grants.before.get(name), grants.after.get(name)))
   return yield* flatMapTask(changed, name => {
     const wantedIn = (namespace: string) =>
       needed
@@ -117,12 +117,12 @@ function* changesOfHolders(comparison: Comparison, compared: Compared): Task<Ent
 }
 
 /** edit includes view, and admin includes edit. So a change is only listed for the weakest of them that it concerns. */
-function changedInWeakerRole(holder: string, version: Version, { holdings }: Comparison): PolicyRule[] {
+function changedInWeakerRole(holder: string, version: Version, { grants }: Comparison): PolicyRule[] {
   const weaker = USER_FACING_ROLES.find(({ name }) => holderOfRole(name) === holder)?.weaker
   if (weaker === undefined) return []
-  const weakerHoldings = mapVersions(side => holdings[side].get(holderOfRole(weaker)) ?? [])
-  return weakerHoldings[version]
-    .flatMap(holding => listMissingRules(weakerHoldings[otherVersion(version)], holding))
+  const weakerGrants = mapVersions(side => grants[side].get(holderOfRole(weaker)) ?? [])
+  return weakerGrants[version]
+    .flatMap(grant => listMissingRules(weakerGrants[otherVersion(version)], grant))
     .map(({ rule }) => rule)
 }
 
@@ -150,33 +150,33 @@ function changesOfToggle({ use, suspect }: NewAccountUse, accounts: Versions<str
  */
 function gainsOfFurtherUse({ use, suspect }: NewAccountUse, comparison: Comparison): Entry[] {
   const { before, after } = mapVersions(version => holderIn(version, holderOfAccount(use), comparison))
-  const earlierIn = indexHoldingsByNamespace(before.holdings)
-  const dangerous = listGrantedParts({ ...after, directHoldings: after.holdings }, [], comparison).filter(
+  const earlierIn = indexGrantsByNamespace(before.grants)
+  const dangerous = listGrantedParts({ ...after, directGrants: after.grants }, [], comparison).filter(
     ({ danger }) => danger !== undefined && !danger.isForAllUsers,
   )
-  const steps = dangerous.length * (STEPS.breakDown + rulesOfHoldings(before.holdings).length)
+  const steps = dangerous.length * (STEPS.breakDown + rulesOfGrants(before.grants).length)
   if (!comparison.budget.spend(steps, () => suspect)) return []
-  const parts = dangerous.filter(part => hadDanger(part, earlierIn(part.holding.namespace), after))
+  const parts = dangerous.filter(part => hadDanger(part, earlierIn(part.grant.namespace), after))
   return toEntries(parts, 'after', comparison.changes, [suspect])
 }
 
-/** Whether the earlier holdings grant a dangerous part, or another permission with the same effect. */
-function hadDanger(part: HeldPart, earlier: readonly Holding[], { index, holdings }: Holder): boolean {
+/** Whether the earlier grants grant a dangerous part, or another permission with the same effect. */
+function hadDanger(part: HeldPart, earlier: readonly Grant[], { index, grants }: Holder): boolean {
   if (isPartGranted(part, earlier)) return true
   if (part.danger?.isUnknown) return false
-  const rules = { earlierRules: rulesOfHoldings(earlier), heldRules: () => rulesOfHoldings(holdings) }
-  return describeNewDanger(part.rule, { ...part.holding, ...rules, index }) === undefined
+  const rules = { earlierRules: rulesOfGrants(earlier), heldRules: () => rulesOfGrants(grants) }
+  return describeNewDanger(part.rule, { ...part.grant, ...rules, index }) === undefined
 }
 
-function holderIn(version: Version, name: string, { indexes, holdings, names }: Comparison): Holder {
+function holderIn(version: Version, name: string, { indexes, grants, names }: Comparison): Holder {
   const index = indexes[version]
-  const ownHoldings = holdings[version].get(name) ?? []
+  const ownGrants = grants[version].get(name) ?? []
   return {
     version,
     index,
-    directHoldings: distinctHoldings(ownHoldings),
-    holdings: listHolderAndGroups(name).flatMap(member => distinctHoldings(holdings[version].get(member) ?? [])),
-    grants: listBucketGrants(ownHoldings, version, index, names),
+    directGrants: distinctGrants(ownGrants),
+    grants: listHolderAndGroups(name).flatMap(member => distinctGrants(grants[version].get(member) ?? [])),
+    bucketGrants: listBucketGrants(ownGrants, version, index, names),
     leftOut: () => [],
     wantedBuckets: [],
   }
@@ -187,18 +187,18 @@ function gainsAndLosses(holders: Versions<Holder>, comparison: Comparison, suspe
   return (['after', 'before'] as const).flatMap(version => {
     const [holder, otherHolder] = [holders[version], holders[otherVersion(version)]]
     const parts = [
-      ...listGrantedParts(holder, otherHolder.holdings, comparison),
+      ...listGrantedParts(holder, otherHolder.grants, comparison),
       ...findChangedBuckets(holder, otherHolder, comparison.names),
     ]
     return toEntries(parts, version, comparison.changes, suspects)
   })
 }
 
-/** What a holder gains or loses is in its own holdings, and most holders of a large cluster keep theirs. */
-const isSameHoldings = (before: readonly Holding[] = [], after: readonly Holding[] = []): boolean =>
-  before.length === after.length && before.every((holding, i) => isSameHolding(holding, after[i] as Holding))
+/** What a holder gains or loses is in its own grants, and most holders of a large cluster keep theirs. */
+const isSameGrants = (before: readonly Grant[] = [], after: readonly Grant[] = []): boolean =>
+  before.length === after.length && before.every((grant, i) => isSameGrant(grant, after[i] as Grant))
 
-function isSameHolding(a: Holding, b: Holding): boolean {
+function isSameGrant(a: Grant, b: Grant): boolean {
   const hasSameRules =
     a.given.rules.length === b.given.rules.length &&
     a.given.rules.every(({ rule }, i) => rule === b.given.rules[i]?.rule)
@@ -216,25 +216,25 @@ function toEntries(
 ): Entry[] {
   const seen = new Set<string>()
   const attributedParts = parts.flatMap(part => {
-    const key = JSON.stringify([part.holding.namespace, part.rule, part.dependsOn, part.buckets])
+    const key = JSON.stringify([part.grant.namespace, part.rule, part.dependsOn, part.buckets])
     const [suspect, ...more] = seen.has(key)
       ? []
-      : [...suspects, ...(part.suspects ?? []), ...listHoldingSuspects(part.holding, part.effective, version)]
+      : [...suspects, ...(part.suspects ?? []), ...listGrantSuspects(part.grant, part.effective, version)]
     seen.add(key)
     return suspect ? { ...part, causes: changes.causes([suspect, ...more]) } : []
   })
   return [...groupBy(attributedParts, ({ causes }) => causes[0]).values()]
     .flatMap(same => [
       ...groupBy(same, part =>
-        JSON.stringify([part.holding.namespace, part.danger, part.keptFor, part.dependsOn, part.buckets]),
+        JSON.stringify([part.grant.namespace, part.danger, part.keptFor, part.dependsOn, part.buckets]),
       ).values(),
     ])
     .flatMap(same => {
-      const [{ holding, causes, danger, keptFor = [], dependsOn, buckets }] = same as [(typeof same)[number]]
+      const [{ grant, causes, danger, keptFor = [], dependsOn, buckets }] = same as [(typeof same)[number]]
       return joinGrantedRules(same.map(({ rule }) => rule)).map(rule => ({
         change: version === 'after' ? 'gained' : 'lost',
-        subject: subjectOfHolder(holding.holder),
-        namespace: holding.namespace,
+        subject: subjectOfHolder(grant.holder),
+        namespace: grant.namespace,
         rule,
         ...(buckets && { buckets }),
         ...(keptFor.length > 0 && { keptFor }),
@@ -242,7 +242,7 @@ function toEntries(
         ...(danger?.isUnknown && { isDangerUnknown: true as const }),
         ...(dependsOn.length > 0 && { dependsOn }),
         causes,
-        owner: holding.bound?.binding.object,
+        owner: grant.bound?.binding.object,
       }))
     })
 }

@@ -4,12 +4,12 @@ import { serializeRoleRule } from '../aggregate.ts'
 import { findAggregationTarget } from '../default-roles.ts'
 import type { IndexedRole } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import type { Holding } from './holdings.ts'
+import type { Grant } from './grants.ts'
 
 /** The note for changed roles that no one has, which a reviewer still has to see. `holdings` are those of the new version. */
 export function noteUnboundRoles(
   { before, after }: Versions<RbacIndex>,
-  holdings: ReadonlyMap<string, Holding[]>,
+  grants: ReadonlyMap<string, Grant[]>,
   changes: ObjectChanges,
 ): string[] {
   const changed = after.roles.filter(
@@ -19,7 +19,7 @@ export function noteUnboundRoles(
       effectOf(role) !== effectOf(before.role(role.namespace, role.model.metadata.name)),
   )
   if (changed.length === 0) return []
-  const granted = new Set([...holdings.values()].flat().map(({ given }) => given.rules))
+  const granted = new Set([...grants.values()].flat().map(({ given }) => given.rules))
   const aggregated = new Set([...granted].flat().map(({ from }) => from))
   const titles = changed
     .filter(

@@ -41,14 +41,14 @@ interface Here {
 /** Of the file itself, or of a policy in one of its strings. */
 function commentAt(place: StreamDocument, supported: readonly SupportedObject[], position: Position): Here | undefined {
   const at = offsetAt(place, position)
-  const commentAtCursor = holding(place.document.comments, at)
+  const commentAtCursor = grant(place.document.comments, at)
   if (commentAtCursor) return { comment: commentAtCursor, offset: at, toRange: span => rangeOfSpan(place, span) }
   const inner = innermostObjectAt(supported, place, at)
-  const held = inner?.object.embedding && holding(inner.object.document.comments, inner.offset)
+  const held = inner?.object.embedding && grant(inner.object.document.comments, inner.offset)
   return inner && held && { comment: held, offset: inner.offset, toRange: inner.object.toRange }
 }
 
-const holding = (comments: readonly Comment[], offset: number): Comment | undefined =>
+const grant = (comments: readonly Comment[], offset: number): Comment | undefined =>
   comments.find(({ start, end }) => start < offset && offset <= end)
 
 const answersOf = (supported: readonly SupportedObject[]): string[] => [

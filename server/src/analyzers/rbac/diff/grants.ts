@@ -17,7 +17,7 @@ import { listPossibleSubjects } from '../templated.ts'
 import { serializeBindingUnknowns } from './unknown-values.ts'
 
 /** A role that a subject has. */
-export interface Holding {
+export interface Grant {
   /** "User system:serviceaccount:shop:web", "Group dev", or "ClusterRole view" for everyone with this role. */
   holder: string
   /** "" for all. */
@@ -32,16 +32,16 @@ export interface Holding {
 }
 
 /** By holder. */
-export function groupHoldingsByHolder(index: RbacIndex): ReadonlyMap<string, Holding[]> {
+export function groupGrantsByHolder(index: RbacIndex): ReadonlyMap<string, Grant[]> {
   const bound = index.bindings.flatMap(binding => {
     const { namespace, model } = binding
     const given = index.roleOf(binding)
-    const holdings = listPossibleSubjects(binding).flatMap((subject): Holding[] => {
+    const grants = listPossibleSubjects(binding).flatMap((subject): Grant[] => {
       const user = subject.kind === 'ServiceAccount' ? userOfAccountSubject(subject, model) : subject.name
       const holder = `${subject.kind === 'Group' ? 'Group' : 'User'} ${user}`
       return user ? [{ holder, namespace, given, bound: { binding, subject } }] : []
     })
-    return distinctBy(holdings, ({ holder, bound }) => `${holder} ${bound && serializeBindingUnknowns(bound)}`)
+    return distinctBy(grants, ({ holder, bound }) => `${holder} ${bound && serializeBindingUnknowns(bound)}`)
   })
   const byDefault = [...index.defaults.values()].flatMap(({ model, subjects }) => {
     const namespace = namespaceOfRbacObject(model)
@@ -55,7 +55,7 @@ export function groupHoldingsByHolder(index: RbacIndex): ReadonlyMap<string, Hol
     given: index.resolve({ kind: 'ClusterRole', name }, ''),
     bound: undefined,
   }))
-  const restored = bound.flatMap(holding => restoredHolding(holding, index))
+  const restored = bound.flatMap(grant => restoredGrant(grant, index))
   return groupBy([...bound, ...byDefault, ...userFacing, ...restored], ({ holder }) => holder)
 }
 
@@ -64,43 +64,43 @@ export const holderOfRole = (name: string): string => `ClusterRole ${name}`
 const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate'
 
 /** Files cannot take rules from a default role for good (k8s.io/component-helpers, auth/rbac/reconciliation). */
-function restoredHolding(holding: Holding, index: RbacIndex): Holding[] {
-  const { role, title } = holding.given
+function restoredGrant(grant: Grant, index: RbacIndex): Grant[] {
+  const { role, title } = grant.given
   const defaultRole = role && index.defaults.get(title)
   if (!defaultRole || role.model.metadata.annotations.get(AUTOUPDATE) === 'false') return []
   const given = { title, role: undefined, isDefault: true, rules: index.rulesOf(defaultRole), complete: true }
-  return [{ ...holding, given, isRestored: true }]
+  return [{ ...grant, given, isRestored: true }]
 }
 
 /** Whether what is bound in one namespace, or in all, counts in this one. */
 export const appliesInNamespace = (bound: { namespace: string }, namespace: string): boolean =>
   bound.namespace === '' || bound.namespace === namespace
 
-/** Finds the holdings that count in a namespace, in their order, without reading those of other namespaces. */
-export function indexHoldingsByNamespace(holdings: readonly Holding[]): (namespace: string) => readonly Holding[] {
-  const byNamespace = groupBy([...holdings.entries()], ([, { namespace }]) => namespace)
+/** Finds the grants that count in a namespace, in their order, without reading those of other namespaces. */
+export function indexGrantsByNamespace(grants: readonly Grant[]): (namespace: string) => readonly Grant[] {
+  const byNamespace = groupBy([...grants.entries()], ([, { namespace }]) => namespace)
   return memoize(namespace =>
     [...new Set(['', namespace])]
       .flatMap(scope => byNamespace.get(scope) ?? [])
       .sort(([a], [b]) => a - b)
-      .map(([, holding]) => holding),
+      .map(([, grant]) => grant),
   )
 }
 
 /** Why the role can grant more than its known rules. */
-export function describeHoldingGaps({ given, bound, condition }: Holding): string[] {
+export function describeGrantGaps({ given, bound, condition }: Grant): string[] {
   if (bound) return given.complete ? [] : [unknownGrantReason({ ...bound, given })]
   const hasGap = condition === undefined ? given.isCut : !given.complete
   return hasGap ? [`the rules of ${given.title}, ${formatUnknownRole(given)}`] : []
 }
 
-/** Leaves out each holding that grants the same role in the same namespace as an earlier one, and is as certain. */
-export const distinctHoldings = memoizeByObject((holdings: readonly Holding[]): Holding[] => {
+/** Leaves out each grant that grants the same role in the same namespace as an earlier one, and is as certain. */
+export const distinctGrants = memoizeByObject((grants: readonly Grant[]): Grant[] => {
   const numberOf = createNumbering()
-  return distinctBy(holdings, holding => {
-    const { given, namespace, bound } = holding
+  return distinctBy(grants, grant => {
+    const { given, namespace, bound } = grant
     const isTemplate = bound !== undefined && canDifferFromText(bound.binding.object)
-    const unknowns = [isTemplate, bound ? serializeBindingUnknowns(bound) : '', describeHoldingGaps(holding)]
+    const unknowns = [isTemplate, bound ? serializeBindingUnknowns(bound) : '', describeGrantGaps(grant)]
     return JSON.stringify([numberOf(given.role), given.title, namespace, unknowns])
   })
 })
@@ -112,8 +112,8 @@ export function createNumbering(): (object: object | undefined) => number {
 }
 
 /** Without repetitions. */
-export const rulesOfHoldings = memoizeByObject((holdings: readonly Holding[]): PolicyRule[] => {
-  const lists = new Set(holdings.map(({ given }) => given.rules))
+export const rulesOfGrants = memoizeByObject((grants: readonly Grant[]): PolicyRule[] => {
+  const lists = new Set(grants.map(({ given }) => given.rules))
   return distinctRoleRules([...lists].flatMap(list => list.map(({ rule }) => rule)))
 })
 
