@@ -61,8 +61,8 @@ export async function readInputFiles(files: readonly InputFile[], terminal: Term
       if (error instanceof TooLargeError && isFound) oversized.push({ uri: file.uri, reason: error.message })
       else if (error instanceof OutsideError && isFound && file.depth !== undefined) {
         unread.push(unreadFile(file.uri, error.message))
-        const remedy = `To read it, pass its ${error.hasWorkTree ? 'real ' : ''}path.`
-        terminal.err(`whichrule: ${file.uri} was skipped: ${error.message}. ${remedy}`)
+        const candidateEdit = `To read it, pass its ${error.hasWorkTree ? 'real ' : ''}path.`
+        terminal.err(`whichrule: ${file.uri} was skipped: ${error.message}. ${candidateEdit}`)
       } else terminal.fail(`${file.uri} cannot be read: ${describeSystemError(error)}.`)
     }
   }

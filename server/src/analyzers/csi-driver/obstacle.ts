@@ -1,8 +1,8 @@
 /** The edit after which the kubelet accepts the mode of a volume. */
 import type { Request } from '../../api/request.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import type { CandidateEdit, Obstacle } from '../candidate-edit.ts'
 import type { ExplainContext } from '../context.ts'
-import type { Obstacle, Remedy } from '../remedy.ts'
 import { addLifecycleMode } from './advice-parts.ts'
 import { driversByName, readDriverWithDefaults } from './driver-of.ts'
 import { isVolumeFullySpecified, mountFactsOfRequest } from './explain/given.ts'
@@ -27,7 +27,7 @@ export function findMountObstacle(
     // Without an object, PVC-backed volumes are mounted with the defaults. That stays so.
     const spec = { volumeLifecycleModes: ['Persistent', mode] }
     const values = [{ apiVersion: 'storage.k8s.io/v1', kind: 'CSIDriver', metadata: { name }, spec }]
-    const remedy: Remedy = resolvedDriver
+    const candidateEdit: CandidateEdit = resolvedDriver
       ? {
           title: `Add the mode ${mode} to CSIDriver ${name} (the field is immutable, so recreate the object)`,
           edits: [{ object, changes: [addLifecycleMode(resolvedDriver.driver, mode)] }],
@@ -36,7 +36,7 @@ export function findMountObstacle(
           title: `Add CSIDriver ${name} with the mode ${mode}`,
           edits: [{ values, near: [...objects, ...(at ? [at.object] : [])] }],
         }
-    return { key: `${name} ${mode}`, requests: [request], remedies: [remedy] }
+    return { key: `${name} ${mode}`, requests: [request], candidateEdits: [candidateEdit] }
   }
   return undefined
 }

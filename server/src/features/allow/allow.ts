@@ -1,5 +1,5 @@
 /**
- * The edits that allow requests, the most natural one first. An analyzer has remedies for what denies. Written into the
+ * The edits that allow requests, the most natural one first. An analyzer has candidate edits for what denies. Written into the
  * files, each is a proposed edit. Asked again, and compared with the files as they are, it becomes a verified edit.
  */
 
@@ -135,7 +135,7 @@ function* questionsForEachCopy(
 /** The second edit is the one that opens least, for those who do not want what the first one adds. */
 function* withExactSecond(edits: readonly VerifiedEdit[], search: Search): Task<VerifiedEdit[]> {
   const [best, ...rest] = edits
-  if (!best || search.options.exact || !best.remedies.some(({ isUsual, correction }) => isUsual || correction))
+  if (!best || search.options.exact || !best.candidateEdits.some(({ isUsual, correction }) => isUsual || correction))
     return [...edits]
   const exactSearch = { ...search, options: { ...search.options, exact: true } }
   const alternatives = rest.length > 0 ? rest : (yield* searchEdits(exactSearch)).edits

@@ -1,8 +1,8 @@
 /** An edit in words: what it grants, what else it opens, and what it leaves alone. */
 
+import type { CandidateEdit } from '../../analyzers/candidate-edit.ts'
 import { formatPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import type { Remedy } from '../../analyzers/remedy.ts'
 import type { AllowEdit } from '../../api/allow.ts'
 import type { Diff, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -18,7 +18,7 @@ import { findUnstatedEffects } from './verified-edit.ts'
 /** Puts a verified edit into words: what it does, where it applies, what else it allows, and the dangers of that. */
 export function* describeEdit(verified: VerifiedEdit, { start, questions, options }: Search): Task<AllowEdit> {
   const edit = { ...verified, alsoOpens: yield* verified.findAllChanges() }
-  const { texts, printed, remedies, alsoOpens } = edit
+  const { texts, printed, candidateEdits, alsoOpens } = edit
   const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]
   const denied = questions.filter(({ copy }) => copy)
   const copies = yield* mapTask(printed.length > 0 ? [] : denied, question =>
@@ -27,13 +27,13 @@ export function* describeEdit(verified: VerifiedEdit, { start, questions, option
   const otherCopies = [...new Set(copies.flat())]
   const toggles = new Set(denied.flatMap(({ copy }) => copy?.toggleTitle ?? []))
   const sentences = [
-    ...formatRemedies(remedies),
+    ...formatAdvice(candidateEdits),
     ...Array.from(toggles, title => `This applies with ${title}`),
     ...sentenceAbout('It changes', yield* changedTargets(edit), 2),
     ...(addsAddressToTemplate(edit, start.snapshot) ? ['The address is then fixed for every user of the chart'] : []),
     ...sentenceAbout('It also allows', formatEffects(findUnstatedEffects(edit))),
     ...dangersIn(sideChanges)
-      .filter(danger => !dangersIn(remedies).includes(danger))
+      .filter(danger => !dangersIn(candidateEdits).includes(danger))
       .map(warn),
   ]
   return {
@@ -42,7 +42,7 @@ export function* describeEdit(verified: VerifiedEdit, { start, questions, option
     files: Array.from(texts, ([uri, text]) => ({ uri, text })),
     ...(printed.length > 0 && { objects: printed.join('---\n') }),
     alsoOpens,
-    dangers: dangersIn([...remedies, ...sideChanges]),
+    dangers: dangersIn([...candidateEdits, ...sideChanges]),
     subjectCount: new Set(edit.senders).size,
     ...(otherCopies.length > 0 && { otherCopies }),
   }
@@ -67,8 +67,8 @@ const dangersIn = (causes: readonly { danger?: string | undefined }[]): string[]
 
 const warn = (danger: string): string => `Dangerous: can ${danger}`
 
-const formatRemedies = (remedies: readonly Remedy[]): string[] =>
-  [...groupBy(remedies, ({ title }) => title)].flatMap(([title, alike]) => [title, ...dangersIn(alike).map(warn)])
+const formatAdvice = (candidateEdits: readonly CandidateEdit[]): string[] =>
+  [...groupBy(candidateEdits, ({ title }) => title)].flatMap(([title, alike]) => [title, ...dangersIn(alike).map(warn)])
 
 function formatEffects({ permissions, connections }: Diff): string[] {
   const opened = connections.filter(({ after }) => after.length > 0)

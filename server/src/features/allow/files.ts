@@ -1,7 +1,7 @@
 /** Converts edits of built objects to edits of the files that they are built from. */
 
-import type { NewObjects, ObjectEdit } from '../../analyzers/remedy.ts'
-import { type ChangedObject, zipAlternatives } from '../../analyzers/remedy.ts'
+import type { NewObjects, ObjectEdit } from '../../analyzers/candidate-edit.ts'
+import { type ChangedObject, zipAlternatives } from '../../analyzers/candidate-edit.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { destinationOf } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'

@@ -1,6 +1,6 @@
 /** Decides whether an edit that works also fits the repository. docs/allow.md has these rules for users. */
 
-import { type Obstacle, type ObstacleSide, objectsOfEdit, type Remedy } from '../../analyzers/remedy.ts'
+import { type CandidateEdit, type Obstacle, type ObstacleSide, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -22,13 +22,13 @@ export const isInternalToChart = ({ sides = [] }: Obstacle, installed: Installed
   sides.every(side => hasPeerInChart(side, installed))
 
 /**
- * Whether a remedy, written into a template, would give all users of the chart a caller of one installation. Egress rules are
+ * Whether a candidate edit, written into a template, would give all users of the chart a caller of one installation. Egress rules are
  * usually the same for all users, and a template with a namespaceSelector already names pods outside the chart.
  */
-export function addsCallerToChart(remedy: Remedy, { sides = [] }: Obstacle, snapshot: Snapshot): boolean {
+export function addsCallerToChart(candidateEdit: CandidateEdit, { sides = [] }: Obstacle, snapshot: Snapshot): boolean {
   const ingress = sides.find(({ side }) => side === 'ingress')
-  if (!ingress || remedy.correction) return false
-  return remedy.edits.some(edit => {
+  if (!ingress || candidateEdit.correction) return false
+  return candidateEdit.edits.some(edit => {
     const objects = objectsOfEdit(edit)
     const installed = objects[0] && installedChartOf(objects[0])
     // An application of these files is the chart's one installation.
@@ -73,11 +73,15 @@ function* listBrokenRules(snapshot: Snapshot, uris: readonly string[], options: 
   )
 }
 
-/** Whether a remedy puts an error about one namespace into a ClusterRole that an earlier remedy of the same edit has created. */
-export function widensNewClusterRole({ edits }: Remedy, { requests }: Obstacle, earlier: readonly Remedy[]): boolean {
+/** Whether a candidate edit puts an error about one namespace into a ClusterRole that an earlier candidate edit of the same edit has created. */
+export function widensNewClusterRole(
+  { edits }: CandidateEdit,
+  { requests }: Obstacle,
+  earlier: readonly CandidateEdit[],
+): boolean {
   if (!requests.some(request => 'verb' in request && request.namespace)) return false
   const newNames = earlier
-    .flatMap(remedy => remedy.edits.flatMap(edit => ('values' in edit ? edit.values : [])))
+    .flatMap(candidateEdit => candidateEdit.edits.flatMap(edit => ('values' in edit ? edit.values : [])))
     .flatMap(({ kind, metadata }) => (kind === 'ClusterRole' ? metadata.name : []))
   return edits.some(
     edit =>

@@ -1,6 +1,6 @@
 /** Where new objects are written. */
 
-import { type NewObject, type NewObjects, pickUnusedName } from '../../analyzers/remedy.ts'
+import { type NewObject, type NewObjects, pickUnusedName } from '../../analyzers/candidate-edit.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'

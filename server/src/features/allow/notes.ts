@@ -18,10 +18,10 @@ import { findAskedCluster } from './question.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 
 export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly string[], search: Search): Task<string[]> {
-  const objectEdits = edit.remedies.flatMap(remedy => remedy.edits)
+  const objectEdits = edit.candidateEdits.flatMap(candidateEdit => candidateEdit.edits)
   return [
     ...(yield* adviseOnMarkers(objectEdits, search.start.snapshot, search.options)),
-    ...new Set(edit.remedies.flatMap(({ advice }) => advice ?? [])),
+    ...new Set(edit.candidateEdits.flatMap(({ advice }) => advice ?? [])),
     ...(yield* nameRejectedBindings(search)),
     ...warnOfGeneratedFiles(edit),
     ...nameOtherCopies(otherCopies),
@@ -59,8 +59,8 @@ function nameOtherCopies(otherCopies: readonly string[]): string[] {
  * Advises to download a chart that is missing. Without the chart, neither its role nor its values are known, so the
  * edit can only be new objects.
  */
-function* adviseDownload({ remedies }: VerifiedEdit, { start, questions, options }: Search): Task<string[]> {
-  const accounts = remedies.flatMap(({ edits }) =>
+function* adviseDownload({ candidateEdits }: VerifiedEdit, { start, questions, options }: Search): Task<string[]> {
+  const accounts = candidateEdits.flatMap(({ edits }) =>
     edits.flatMap(edit => ('values' in edit ? (edit.account ?? []) : [])),
   )
   const clusters = yield* mapTask(accounts.length > 0 ? questions : [], question =>

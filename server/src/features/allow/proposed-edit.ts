@@ -1,6 +1,6 @@
 /** The ways to remove an obstacle, each as the files that it would leave. */
 
-import type { Obstacle, Remedy } from '../../analyzers/remedy.ts'
+import type { CandidateEdit, Obstacle } from '../../analyzers/candidate-edit.ts'
 import type { Request } from '../../api/request.ts'
 import type { Task } from '../../base/task.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
@@ -13,7 +13,7 @@ import { findPlacements, type Placement } from './files.ts'
 import { addsCallerToChart, isInternalToChart, widensNewClusterRole } from './fit.ts'
 import { withoutUnknownValues } from './new-objects.ts'
 import { type AskedCluster, findQuestionAnalyzer, type Question } from './question.ts'
-import { proposeValues, type ValuesRemedy } from './values.ts'
+import { proposeValues, type ValuesCandidateEdit } from './values.ts'
 
 /** What an edit does, in the order in which a maintainer would consider it. See `compareEdits`. */
 export const PREFERENCES = [
@@ -28,21 +28,21 @@ export const PREFERENCES = [
 
 export type Preference = (typeof PREFERENCES)[number]
 
-/** The files after some remedies. Nothing has shown yet that they allow anything. */
+/** The files after some candidate edits. Nothing has shown yet that they allow anything. */
 export interface ProposedEdit {
   snapshot: Snapshot
   /** The new text of each edited file. */
   texts: ReadonlyMap<string, string>
   /** The documents that have no place in the files, and count as applied. */
   printed: readonly string[]
-  remedies: readonly Remedy[]
-  /** The users or sources of the requests that the remedies are for. */
+  candidateEdits: readonly CandidateEdit[]
+  /** The users or sources of the requests that the candidate edits are for. */
   senders: readonly string[]
-  /** That of the last remedy. */
+  /** That of the last candidate edit. */
   preference: Preference
-  /** How many remedies put one installation's caller into a chart, or change one overlay for a fault in the base. */
+  /** How many candidate edits put one installation's caller into a chart, or change one overlay for a fault in the base. */
   misfits: number
-  /** How many remedies are written in a base, where an overlay would be better. */
+  /** How many candidate edits are written in a base, where an overlay would be better. */
   inBases: number
   /** About how many it adds. */
   lines: number
@@ -55,51 +55,56 @@ export interface Denial {
   question: Question
 }
 
-/** One remedy, and each place where it can be written. */
+/** One candidate edit, and each place where it can be written. */
 export interface Proposal {
-  remedy: Remedy
+  candidateEdit: CandidateEdit
   preference: Preference
   /** The best place comes first. Each edit is only made when it is needed. */
   edits(): Iterable<ProposedEdit>
 }
 
-/** The remedies as changes of objects, the preferred one first. They are made on top of the `earlier` edit. */
+/** The candidate edits as changes of objects, the preferred one first. They are made on top of the `earlier` edit. */
 export function proposeObjectEdits(denial: Denial, earlier: ProposedEdit, isExact: boolean): Proposal[] {
   const { obstacle, cluster } = denial
-  const remedies = listRemedies(obstacle, isExact).filter(
-    remedy => !widensNewClusterRole(remedy, obstacle, earlier.remedies),
+  const candidateEdits = listCandidateEdits(obstacle, isExact).filter(
+    candidateEdit => !widensNewClusterRole(candidateEdit, obstacle, earlier.candidateEdits),
   )
-  const proposals = remedies.map((remedy): Proposal => {
-    const preference = isExact ? 'unusual' : preferenceOfRemedy(remedy)
-    const start = withRemedy(earlier, remedy, preference, obstacle)
+  const proposals = candidateEdits.map((candidateEdit): Proposal => {
+    const preference = isExact ? 'unusual' : preferenceOfCandidateEdit(candidateEdit)
+    const start = withCandidateEdit(earlier, candidateEdit, preference, obstacle)
     const isMisfit = ({ edits, missesOtherOverlays }: Placement) =>
       (missesOtherOverlays === true && !isExact) ||
       (edits.some(({ uri }) => earlier.snapshot.project().charts.isOfChart(resolvePath(uri))) &&
-        addsCallerToChart(remedy, obstacle, earlier.snapshot))
+        addsCallerToChart(candidateEdit, obstacle, earlier.snapshot))
     function* edits() {
-      const placements = cluster.hasPlace ? findPlacements(remedy.edits, earlier.snapshot, cluster) : []
+      const placements = cluster.hasPlace ? findPlacements(candidateEdit.edits, earlier.snapshot, cluster) : []
       for (const placement of placements)
         yield { ...withFileEdits(start, placement), misfits: start.misfits + Number(isMisfit(placement)) }
-      if (hasOnlyNewObjects(remedy)) yield withPrintedObjects(start, remedy)
+      if (hasOnlyNewObjects(candidateEdit)) yield withPrintedObjects(start, candidateEdit)
     }
-    return { remedy, preference, edits }
+    return { candidateEdit, preference, edits }
   })
   return proposals.sort(comparePreferences)
 }
 
-/** The remedies that the values of a chart can express, and its switches. */
+/** The candidate edits that the values of a chart can express, and its switches. */
 export function* proposeValuesEdits(
   { obstacle, question }: Denial,
   earlier: ProposedEdit,
   isExact: boolean,
   omissions: Set<string>,
-): Task<(Proposal & ValuesRemedy)[]> {
+): Task<(Proposal & ValuesCandidateEdit)[]> {
   const { id } = findQuestionAnalyzer(question)
-  const remedies = listRemedies(obstacle, isExact).filter(({ correction }) => !correction)
-  const inValues = yield* proposeValues({ ...obstacle, remedies }, listPolicyKinds(id), earlier.snapshot, omissions)
+  const candidateEdits = listCandidateEdits(obstacle, isExact).filter(({ correction }) => !correction)
+  const inValues = yield* proposeValues(
+    { ...obstacle, candidateEdits },
+    listPolicyKinds(id),
+    earlier.snapshot,
+    omissions,
+  )
   const proposals = inValues.map(values => {
-    const preference = isExact ? 'unusual' : preferenceOfValues(values, { ...obstacle, remedies })
-    const start = withRemedy(earlier, values.remedy, preference, obstacle)
+    const preference = isExact ? 'unusual' : preferenceOfValues(values, { ...obstacle, candidateEdits })
+    const start = withCandidateEdit(earlier, values.candidateEdit, preference, obstacle)
     return { ...values, preference, edits: () => [withFileEdits(start, { edits: values.fileEdits, isInBase: false })] }
   })
   return proposals.sort(comparePreferences)
@@ -109,27 +114,32 @@ export const comparePreferences = (a: { preference: Preference }, b: { preferenc
   PREFERENCES.indexOf(a.preference) - PREFERENCES.indexOf(b.preference)
 
 /** An exact edit only adds, and opens nothing else. */
-const listRemedies = ({ remedies }: Obstacle, isExact: boolean): Remedy[] =>
-  remedies.filter(({ isUsual, correction }) => !(isExact && (isUsual || correction)))
+const listCandidateEdits = ({ candidateEdits }: Obstacle, isExact: boolean): CandidateEdit[] =>
+  candidateEdits.filter(({ isUsual, correction }) => !(isExact && (isUsual || correction)))
 
-export const hasOnlyNewObjects = ({ edits }: Remedy): boolean => edits.every(edit => 'values' in edit)
+export const hasOnlyNewObjects = ({ edits }: CandidateEdit): boolean => edits.every(edit => 'values' in edit)
 
-function preferenceOfRemedy(remedy: Remedy): Preference {
-  if (remedy.correction) return 'correction'
-  if (!remedy.isUsual) return 'unusual'
-  return hasOnlyNewObjects(remedy) ? 'new object' : 'object at fault'
+function preferenceOfCandidateEdit(candidateEdit: CandidateEdit): Preference {
+  if (candidateEdit.correction) return 'correction'
+  if (!candidateEdit.isUsual) return 'unusual'
+  return hasOnlyNewObjects(candidateEdit) ? 'new object' : 'object at fault'
 }
 
-function preferenceOfValues({ ofObject, isDefault, installed }: ValuesRemedy, obstacle: Obstacle): Preference {
+function preferenceOfValues({ ofObject, isDefault, installed }: ValuesCandidateEdit, obstacle: Obstacle): Preference {
   if (!ofObject) return 'switch'
-  if (!ofObject.isUsual && obstacle.remedies.some(({ isUsual }) => isUsual)) return 'unusual'
+  if (!ofObject.isUsual && obstacle.candidateEdits.some(({ isUsual }) => isUsual)) return 'unusual'
   // The authors of a chart leave its lists of further rules to their users.
   return isDefault && isInternalToChart(obstacle, installed) ? 'list for users' : 'list'
 }
 
-const withRemedy = (edit: ProposedEdit, remedy: Remedy, preference: Preference, obstacle: Obstacle): ProposedEdit => ({
+const withCandidateEdit = (
+  edit: ProposedEdit,
+  candidateEdit: CandidateEdit,
+  preference: Preference,
+  obstacle: Obstacle,
+): ProposedEdit => ({
   ...edit,
-  remedies: [...edit.remedies, remedy],
+  candidateEdits: [...edit.candidateEdits, candidateEdit],
   senders: [...edit.senders, senderOfRequest(obstacle.requests[0])],
   preference,
 })
@@ -156,8 +166,8 @@ function withFileEdits(edit: ProposedEdit, { edits, isInBase }: Placement): Prop
   }
 }
 
-function withPrintedObjects(edit: ProposedEdit, remedy: Remedy): ProposedEdit {
-  const values = remedy.edits.flatMap(objectEdit => ('values' in objectEdit ? objectEdit.values : []))
+function withPrintedObjects(edit: ProposedEdit, candidateEdit: CandidateEdit): ProposedEdit {
+  const values = candidateEdit.edits.flatMap(objectEdit => ('values' in objectEdit ? objectEdit.values : []))
   const printed = values.map(value => printDocument(createPrintableDocument(withoutUnknownValues(value)), {}))
   return { ...edit, printed: [...edit.printed, ...printed], lines: edit.lines + linesIn(printed.join('')) }
 }

@@ -1,9 +1,9 @@
 /** The cluster in which requests are allowed. If targets are alternatives, an edit is for one of them. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
+import { type Obstacle, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import type { Participant } from '../../analyzers/reads.ts'
-import { type Obstacle, objectsOfEdit } from '../../analyzers/remedy.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -98,7 +98,8 @@ function createObstacleQuery(question: Question, options: ExplainOptions): Snaps
   }
 }
 
-const listBlamedObjects = ({ remedies }: Obstacle) => remedies.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
+const listBlamedObjects = ({ candidateEdits }: Obstacle) =>
+  candidateEdits.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
 
 const askForObstacle = (
   cluster: Cluster,
@@ -203,7 +204,7 @@ function toDenyingCopy({ candidate, findObstacle }: AskedCluster, { nameOf }: Sn
     {
       name: nameOf(home ?? paths[0] ?? ''),
       paths: new Set(paths),
-      hasObjectAtFault: obstacle.remedies.some(({ edits }) => edits.some(edit => 'object' in edit)),
+      hasObjectAtFault: obstacle.candidateEdits.some(({ edits }) => edits.some(edit => 'object' in edit)),
       bindsAccount: listParticipants(question.requests[0]).some(isBound),
     },
   ]

@@ -10,10 +10,10 @@ import {
   proposeValuesEdits,
 } from './proposed-edit.ts'
 import { compareEdits, countOpenings, isSweeping, opensMoreThan } from './rank.ts'
-import type { ValuesRemedy } from './values.ts'
+import type { ValuesCandidateEdit } from './values.ts'
 import { findUnstatedEffects, type Search, type VerifiedEdit, verifyEdit } from './verified-edit.ts'
 
-/** The best edit for each title of a remedy. */
+/** The best edit for each title of a candidate edit. */
 type EditsByTitle = Map<string, VerifiedEdit>
 
 interface Removal {
@@ -44,7 +44,7 @@ function* verifyObjectEdits(removal: Removal): Task<EditsByTitle> {
     if (earlier !== search.start && verified.some(edit => isUnbeatable(edit, earlier))) break
     if (proposal.preference === 'new object' && hasBetterKind(proposal, verified)) continue
     const best = yield* verifyPlaces(proposal, byTitle, removal)
-    if (best) byTitle.set(proposal.remedy.title, best)
+    if (best) byTitle.set(proposal.candidateEdit.title, best)
   }
   return byTitle
 }
@@ -57,7 +57,7 @@ function* verifyPlaces(proposal: Proposal, byTitle: EditsByTitle, removal: Remov
   const hasExactRival = proposal.preference === 'unusual' && rivals.some(edit => isExact(edit, earlier))
   const isGoodEnough = (edit: VerifiedEdit) =>
     hasBetterKind(proposal, rivals) || edit.preference === 'object at fault' || isExact(edit, earlier)
-  let best = byTitle.get(proposal.remedy.title)
+  let best = byTitle.get(proposal.candidateEdit.title)
   for (const proposed of proposal.edits()) {
     if (best && fits(best) && isGoodEnough(best)) break
     // Objects are only printed if no file is a good place for them.
@@ -87,7 +87,7 @@ function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<Ver
     const isTooWide = opensTooMuch(verified, proposal, ofObjects, denial)
     const preference = isTooWide ? 'unusual' : verified.preference
     const misfits = verified.misfits + Number(belongsInTemplate(proposal, ofObjects, denial))
-    byTitle.set(proposal.remedy.title, { ...verified, preference, misfits })
+    byTitle.set(proposal.candidateEdit.title, { ...verified, preference, misfits })
   }
   return [...byTitle.values()]
 }
@@ -96,7 +96,11 @@ function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<Ver
  * A connection between a chart's own pods only goes into a list of further rules if the policy's template cannot take it. A list
  * of peers for the port is the place that the chart's author has made for it.
  */
-function belongsInTemplate(proposal: Proposal & ValuesRemedy, ofObjects: EditsByTitle, { obstacle }: Denial): boolean {
+function belongsInTemplate(
+  proposal: Proposal & ValuesCandidateEdit,
+  ofObjects: EditsByTitle,
+  { obstacle }: Denial,
+): boolean {
   const { preference, ofObject, isPeerList } = proposal
   if (!obstacle.sides || preference !== 'list for users' || isPeerList) return false
   return ofObject !== undefined && ofObjects.has(ofObject.title)
@@ -108,7 +112,7 @@ function belongsInTemplate(proposal: Proposal & ValuesRemedy, ofObjects: EditsBy
  */
 function opensTooMuch(
   edit: VerifiedEdit,
-  { ofObject }: ValuesRemedy,
+  { ofObject }: ValuesCandidateEdit,
   ofObjects: EditsByTitle,
   denial: Denial,
 ): boolean {
@@ -118,7 +122,7 @@ function opensTooMuch(
     return sameEdit ? opensMoreThan(edit, sameEdit, requests) : countOpenings(findUnstatedEffects(edit)) > 0
   }
   const [bestChange] = [...ofObjects.values()]
-    .filter(({ remedies }) => !remedies.slice(-1).every(hasOnlyNewObjects))
+    .filter(({ candidateEdits }) => !candidateEdits.slice(-1).every(hasOnlyNewObjects))
     .sort(compareEdits)
   return isSweeping(edit) || (bestChange !== undefined && opensMoreThan(edit, bestChange, requests))
 }

@@ -1,6 +1,6 @@
 /** The edits that only change the values of a chart: a switch, or a list that a template prints. */
 
-import { type Obstacle, objectsOfEdit, type Remedy } from '../../analyzers/remedy.ts'
+import { type CandidateEdit, type Obstacle, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
@@ -19,12 +19,12 @@ import type { FileEdit } from './file-edit.ts'
 import { namesRelease, withoutReleaseLabels } from './release.ts'
 import { findValuesPlace, writeValues } from './user-values.ts'
 
-/** A remedy that is written as values. */
-export interface ValuesRemedy {
-  remedy: Remedy
+/** A candidate edit that is written as values. */
+export interface ValuesCandidateEdit {
+  candidateEdit: CandidateEdit
   fileEdits: FileEdit[]
-  /** For a list: the same remedy as a change of objects. A switch has none. */
-  ofObject: Remedy | undefined
+  /** For a list: the same candidate edit as a change of objects. A switch has none. */
+  ofObject: CandidateEdit | undefined
   /** The values are the chart's own, and not those of one of its users. */
   isDefault: boolean
   installed: InstalledChart
@@ -38,9 +38,9 @@ export function* proposeValues(
   kinds: readonly string[],
   snapshot: Snapshot,
   omissions: Set<string>,
-): Task<ValuesRemedy[]> {
+): Task<ValuesCandidateEdit[]> {
   const charts = new Set(
-    obstacle.remedies
+    obstacle.candidateEdits
       .flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
       .flatMap(object => installedChartOf(object) ?? []),
   )
@@ -54,17 +54,21 @@ export function* proposeValues(
  */
 function* editsForChart(
   installed: InstalledChart,
-  { remedies, isPromising = () => true }: Obstacle,
+  { candidateEdits, isPromising = () => true }: Obstacle,
   kinds: readonly string[],
   snapshot: Snapshot,
   omissions: Set<string>,
-): Task<ValuesRemedy[]> {
+): Task<ValuesCandidateEdit[]> {
   const place = findValuesPlace(installed, snapshot)
   if (!place) return []
   const search = searchInTemplates(installed, kinds)
   const where = snapshot.nameOf(place.file.path)
-  const toValuesRemedy = (remedy: Remedy, values: readonly ValueChange[], ofObject?: Remedy): ValuesRemedy => ({
-    remedy,
+  const toValuesCandidateEdit = (
+    candidateEdit: CandidateEdit,
+    values: readonly ValueChange[],
+    ofObject?: CandidateEdit,
+  ): ValuesCandidateEdit => ({
+    candidateEdit,
     fileEdits: writeValues(place, values),
     ofObject,
     isDefault: place.isDefault,
@@ -74,17 +78,20 @@ function* editsForChart(
   const { toggles, isCut } = yield* findToggleValues(search, isPromising)
   if (isCut) omissions.add(`${formatCutSearch(installed.chart)}.`)
   const inValues = toggles.map(values =>
-    toValuesRemedy({ title: `Set ${listAnd(values.map(formatToggle))} in ${where}`, edits: [], isUsual: true }, values),
+    toValuesCandidateEdit(
+      { title: `Set ${listAnd(values.map(formatToggle))} in ${where}`, edits: [], isUsual: true },
+      values,
+    ),
   )
-  for (const remedy of remedies) {
-    const isNewObject = remedy.edits.some(edit => 'values' in edit)
-    for (const exactItems of listItemsToSupply(installed, remedy)) {
+  for (const candidateEdit of candidateEdits) {
+    const isNewObject = candidateEdit.edits.some(edit => 'values' in edit)
+    for (const exactItems of listItemsToSupply(installed, candidateEdit)) {
       const items = place.isDefault ? exactItems.map(item => withoutReleaseLabels(item, installed)) : exactItems
-      const isPeerList = remedy.edits.some(edit => 'object' in edit && edit.addedPeers === exactItems)
+      const isPeerList = candidateEdit.edits.some(edit => 'object' in edit && edit.addedPeers === exactItems)
       if (place.isDefault && namesRelease(items, installed)) continue
       for (const values of yield* listsFor(search, items, isNewObject ? toggles : [])) {
-        const title = `${remedy.title} with ${listAnd(values.map(formatPath))} in ${where}`
-        inValues.push({ ...toValuesRemedy({ ...remedy, title }, values, remedy), isPeerList })
+        const title = `${candidateEdit.title} with ${listAnd(values.map(formatPath))} in ${where}`
+        inValues.push({ ...toValuesCandidateEdit({ ...candidateEdit, title }, values, candidateEdit), isPeerList })
       }
     }
   }
@@ -110,7 +117,10 @@ function* listsFor(
  * What a list of values would have to supply, as alternatives: whole items for one list of an object of the chart, only the
  * peers of such an item, or the items of new objects.
  */
-function listItemsToSupply(installed: InstalledChart, { edits: [edit, ...further] }: Remedy): (readonly Json[])[] {
+function listItemsToSupply(
+  installed: InstalledChart,
+  { edits: [edit, ...further] }: CandidateEdit,
+): (readonly Json[])[] {
   if (!edit || further.length > 0 || !objectsOfEdit(edit).some(object => installedChartOf(object) === installed))
     return []
   if ('values' in edit) return edit.items ? [edit.items] : []

@@ -43,7 +43,7 @@ export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({
   snapshot,
   texts: new Map(),
   printed: [],
-  remedies: [],
+  candidateEdits: [],
   senders: [],
   preference: 'unusual',
   misfits: 0,
@@ -98,19 +98,19 @@ function changesOtherKinds({ cluster: before, question }: Denial, after: AskedCl
 function closesAny(edit: VerifiedEdit): boolean {
   const { permissions, connections } = findUnstatedEffects(edit)
   const mayClose = (change: ConnectionChange | PermissionChange) =>
-    edit.remedies.some(({ correction }) => correction?.mayClose(change))
+    edit.candidateEdits.some(({ correction }) => correction?.mayClose(change))
   return (
     permissions.some(change => change.change === 'lost' && !mayClose(change)) ||
     connections.some(change => change.workload || (change.before.length > 0 && !mayClose(change)))
   )
 }
 
-/** What it changes and the titles of its remedies do not say. */
-export const findUnstatedEffects = ({ alsoOpens, remedies }: VerifiedEdit): Diff => ({
+/** What it changes and the titles of its candidate edits do not say. */
+export const findUnstatedEffects = ({ alsoOpens, candidateEdits }: VerifiedEdit): Diff => ({
   ...alsoOpens,
-  permissions: alsoOpens.permissions.filter(entry => !remedies.some(({ isStated }) => isStated?.(entry))),
+  permissions: alsoOpens.permissions.filter(entry => !candidateEdits.some(({ isStated }) => isStated?.(entry))),
   connections: alsoOpens.connections.filter(
-    entry => !remedies.some(({ isConnectionStated }) => isConnectionStated?.(entry)),
+    entry => !candidateEdits.some(({ isConnectionStated }) => isConnectionStated?.(entry)),
   ),
 })
 

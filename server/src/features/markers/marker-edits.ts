@@ -1,10 +1,10 @@
 /** An edit of a generated role only lasts if its markers change with it. */
 
+import type { ObjectEdit } from '../../analyzers/candidate-edit.ts'
 import { joinGrantedRules } from '../../analyzers/rbac/diff/join-rules.ts'
 import { isEffectiveMarker } from '../../analyzers/rbac/markers/parse.ts'
 import { createGrantTest, splitGrantedRules } from '../../analyzers/rbac/markers/permissions.ts'
 import { addToMarkers, formatMarker, scoreMarkerCloseness } from '../../analyzers/rbac/markers/write.ts'
-import type { ObjectEdit } from '../../analyzers/remedy.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'

@@ -2,23 +2,23 @@
 
 import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import type { Obstacle, ObstacleSide } from '../../candidate-edit.ts'
 import type { ExplainContext } from '../../context.ts'
-import type { Obstacle, ObstacleSide } from '../../remedy.ts'
 import { SIDES } from '../evaluate/selection.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
 import { indexPolicyPlaces } from '../policy-places.ts'
 import { formatRequestWithLabels, whySelectedEndIsUnknown } from './ask-with-labels.ts'
+import {
+  listCandidateEditsInLists,
+  listCandidateEditsWithDns,
+  listConnectionCandidateEdits,
+  listCorrectingCandidateEdits,
+  withDnsEdit,
+} from './candidate-edits.ts'
 import { editsPolicyWithDns, findMissingDns } from './missing-dns.ts'
 import { listNeededConnections, type NeededConnection } from './needed.ts'
 import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
-import {
-  listConnectionRemedies,
-  listCorrectingRemedies,
-  listRemediesInLists,
-  listRemediesWithDns,
-  withDnsEdit,
-} from './remedies.ts'
 import { lacksLabels } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'
 import { ENDS, findDenyingSides } from './sides.ts'
@@ -50,27 +50,30 @@ export function findConnectionObstacle(
 function findObstacle(
   needed: NeededConnection,
   context: EditContext,
-): Pick<Obstacle, 'remedies' | 'reason'> | undefined {
+): Pick<Obstacle, 'candidateEdits' | 'reason'> | undefined {
   const { evaluator } = context
   const sides = findDenyingSides(needed, evaluator)
   const refusal = describeDenyingRule(sides, ['Admin', 'NetworkPolicy']) ?? whySelectedEndIsUnknown(needed, evaluator)
-  if (refusal !== undefined) return { remedies: [], reason: refusal }
+  if (refusal !== undefined) return { candidateEdits: [], reason: refusal }
   if (sides.length === 0) return undefined
   const missingFact = whyRuleIsUnwritable(needed, sides)
   const dns = findMissingDns(needed, sides, context)
-  const corrections = listCorrectingRemedies(needed, sides, context, missingFact === undefined).map(remedy =>
-    dns && !editsPolicyWithDns(remedy, dns, context) ? withDnsEdit(remedy, dns, context) : remedy,
+  const corrections = listCorrectingCandidateEdits(needed, sides, context, missingFact === undefined).map(
+    candidateEdit =>
+      dns && !editsPolicyWithDns(candidateEdit, dns, context)
+        ? withDnsEdit(candidateEdit, dns, context)
+        : candidateEdit,
   )
-  if (missingFact !== undefined) return { remedies: corrections, reason: missingFact }
+  if (missingFact !== undefined) return { candidateEdits: corrections, reason: missingFact }
   // Without the labels of a peer, there is no exact edit.
   const unlabeledSides = SIDES.filter(side => lacksLabels(needed[ENDS[side].selectedEnd]))
   const whyInexact = unlabeledSides.length > 0 ? formatRequestWithLabels(needed, unlabeledSides, evaluator) : undefined
   return {
-    remedies: [
+    candidateEdits: [
       ...corrections,
-      ...(dns ? listRemediesWithDns(needed, sides, dns, context) : []),
-      ...listConnectionRemedies(needed, sides, context),
-      ...listRemediesInLists(needed, sides, context),
+      ...(dns ? listCandidateEditsWithDns(needed, sides, dns, context) : []),
+      ...listConnectionCandidateEdits(needed, sides, context),
+      ...listCandidateEditsInLists(needed, sides, context),
     ],
     reason: describeDenyingRule(sides, ['Baseline']) ?? whyInexact,
   }

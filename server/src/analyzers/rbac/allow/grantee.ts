@@ -4,7 +4,7 @@ import type { PermissionChange } from '../../../api/diff.ts'
 import type { GrantedRule } from '../../../api/request.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { hasPatchedKind } from '../../../objects/object.ts'
-import type { Remedy } from '../../remedy.ts'
+import type { CandidateEdit } from '../../candidate-edit.ts'
 import { findAggregationTarget, isStoredDefault } from '../default-roles.ts'
 import { userOfAccountSubject } from '../defaults.ts'
 import type { AnyRole, IndexedBinding, IndexedRole, PolicyRule } from '../model.ts'
@@ -20,7 +20,10 @@ export interface Grantee {
 }
 
 /** Returns the danger of giving rules to the user, and the changes that a title about them states. */
-export type DescribeGrant = (rules: readonly GrantedRule[], namespace: string) => Pick<Remedy, 'danger' | 'isStated'>
+export type DescribeGrant = (
+  rules: readonly GrantedRule[],
+  namespace: string,
+) => Pick<CandidateEdit, 'danger' | 'isStated'>
 
 export function subjectOfUser(user: string): PermissionChange['subject'] {
   const account = parseServiceAccountUser(user)

@@ -6,22 +6,22 @@ import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { impliedGroups, parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import { type CandidateEdit, type NewObject, pickUnusedName } from '../../candidate-edit.ts'
 import type { ExplainContext } from '../../context.ts'
 import { formatSubjectName } from '../../granted-rule.ts'
-import { type NewObject, pickUnusedName, type Remedy } from '../../remedy.ts'
 import type { IndexedBinding } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { bindsOnlyUser, type Grantee, subjectOfUser } from './grantee.ts'
 
 /** `what` are the rules in words, and `metadata` is what the role has in addition to its name. */
-export function buildNewRoleRemedy(
+export function buildNewRoleCandidateEdit(
   rules: readonly GrantedRule[],
   what: string,
   grantee: Grantee,
   { cluster }: ExplainContext,
   metadata = {},
-): Remedy {
+): CandidateEdit {
   const { user, namespace, index } = grantee
   const kind = namespace === '' ? 'ClusterRole' : 'Role'
   const subject = subjectOfUser(user)

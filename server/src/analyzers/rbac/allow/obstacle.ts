@@ -9,9 +9,9 @@ import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
+import { type CandidateEdit, type Obstacle, zipAlternatives } from '../../candidate-edit.ts'
 import type { ExplainContext } from '../../context.ts'
 import { formatPermissions, formatSubjectName } from '../../granted-rule.ts'
-import { type Obstacle, type Remedy, zipAlternatives } from '../../remedy.ts'
 import { formatUnknownNames, listNameMistakeReasons } from '../../unknown-names.ts'
 import { indexUnguardedRbac } from '../deployed-index.ts'
 import { joinGrantedRules } from '../diff/join-rules.ts'
@@ -32,12 +32,12 @@ import {
   worksEverywhereOn,
 } from './grantee.ts'
 import { findMissingPermissions } from './needed.ts'
-import { buildNewRoleRemedy } from './new-role.ts'
+import { buildNewRoleCandidateEdit } from './new-role.ts'
 import { adviseToLimitProgram, assignRulesToRoles, type Need } from './program.ts'
 import { findSidecarNeeds, type SidecarNeeds } from './sidecar-needs.ts'
 import { findResourceCorrections, type RuleCorrection } from './wrong-resource.ts'
-import { buildRoleRefRemedies } from './wrong-role.ts'
-import { buildSubjectRemedies } from './wrong-subject.ts'
+import { buildRoleRefCandidateEdits } from './wrong-role.ts'
+import { buildSubjectCandidateEdits } from './wrong-subject.ts'
 
 const NO_USER = 'It names no user. Add one with --as'
 
@@ -50,7 +50,12 @@ export function findPermissionObstacle(
   const apiRequests = requests.filter((request): request is ApiRequest => 'verb' in request)
   const rejected = apiRequests.find(({ rejection }) => rejection !== undefined)
   if (rejected?.rejection)
-    return { key: rejected.rejection, requests: [rejected], remedies: [], reason: withoutPeriod(rejected.rejection) }
+    return {
+      key: rejected.rejection,
+      requests: [rejected],
+      candidateEdits: [],
+      reason: withoutPeriod(rejected.rejection),
+    }
   const allNeeds = apiRequests.flatMap(request =>
     findMissingPermissions(request, index, context).map((permission): Need => ({ request, permission })),
   )
@@ -61,7 +66,7 @@ export function findPermissionObstacle(
   }
   const { user, namespace } = first.permission
   const needs = allNeeds.filter(({ permission }) => permission.user === user && permission.namespace === namespace)
-  const obstacle = { key: `${user} ${namespace}`, requests: needs.map(({ request }) => request), remedies: [] }
+  const obstacle = { key: `${user} ${namespace}`, requests: needs.map(({ request }) => request), candidateEdits: [] }
   if (user === undefined || user === DEFAULT_USER) return { ...obstacle, reason: NO_USER }
   const unknown = findUnknownAccount(user, index, context.cluster)
   if (listNameMistakeReasons(unknown).length > 0) return { ...obstacle, reason: formatUnknownNames(unknown) }
@@ -75,15 +80,19 @@ export function findPermissionObstacle(
     grantee,
     context,
   )
-  const remedies = [
+  const candidateEdits = [
     ...(corrections.length > 0 ? [joinCorrections(corrections, grant)] : []),
-    ...buildRoleRefRemedies(first.permission, grantee, grant.describe),
-    ...buildSubjectRemedies(first.permission, grantee, context.cluster),
-    ...(sidecarNeeds ? remediesForSidecar(sidecarNeeds, grantee, context) : []),
-    ...(parseServiceAccountUser(user) ? remediesForProgram(needs, grantee, grant) : []),
-    ...remediesForRequests(needs, grantee, grant),
-  ].map(remedy => ({ advice, ...remedy }))
-  return { ...obstacle, remedies, isPromising: text => needs.some(({ permission }) => mayGrant(text, permission)) }
+    ...buildRoleRefCandidateEdits(first.permission, grantee, grant.describe),
+    ...buildSubjectCandidateEdits(first.permission, grantee, context.cluster),
+    ...(sidecarNeeds ? candidateEditsForSidecar(sidecarNeeds, grantee, context) : []),
+    ...(parseServiceAccountUser(user) ? candidateEditsForProgram(needs, grantee, grant) : []),
+    ...candidateEditsForRequests(needs, grantee, grant),
+  ].map(candidateEdit => ({ advice, ...candidateEdit }))
+  return {
+    ...obstacle,
+    candidateEdits,
+    isPromising: text => needs.some(({ permission }) => mayGrant(text, permission)),
+  }
 }
 
 /** A part of a template helps if it has a rule for the resource, only adds verbs, binds a role, or widens the scope. */
@@ -93,8 +102,8 @@ const mayGrant = prefilter(
     (text.includes(verb) && !text.includes('resources')),
 )
 
-const joinCorrections = (corrections: readonly RuleCorrection[], grant: GrantDescriber): Remedy => ({
-  ...joinRemedies(corrections.map(grant.byCorrection)),
+const joinCorrections = (corrections: readonly RuleCorrection[], grant: GrantDescriber): CandidateEdit => ({
+  ...joinCandidateEdits(corrections.map(grant.byCorrection)),
   correction: {
     mayClose: change =>
       'rule' in change &&
@@ -108,7 +117,7 @@ const joinCorrections = (corrections: readonly RuleCorrection[], grant: GrantDes
 const isCoveredBy = ({ rule, namespace }: PermissionChange, rules: readonly GrantedRule[]): boolean =>
   findUncoveredPermissions(toPolicyRule(rule), namespace, rules.map(toPolicyRule)).length === 0
 
-function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: GrantDescriber): Remedy[] {
+function candidateEditsForProgram(needs: readonly Need[], grantee: Grantee, grant: GrantDescriber): CandidateEdit[] {
   const byRole = assignRulesToRoles(needs, grantee)
   const forNewRole = byRole.get(undefined)
   const inRoles = [...byRole].flatMap(([role, rules]) => (role ? { role, rules } : []))
@@ -119,13 +128,17 @@ function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: Gra
   // A role that others share, or that is for more namespaces than needed, is offered after a new one.
   const widerRole = rules[0] && findBestRole(rules[0], findApplicableRoles(grantee), grantee)
   return [
-    ...usual.map(remedy => ({ ...remedy, isUsual: true })),
+    ...usual.map(candidateEdit => ({ ...candidateEdit, isUsual: true })),
     ...(forNewRole && widerRole ? grant.inRoles([{ role: widerRole, rules }]) : []),
   ]
 }
 
-/** A sidecar can lack permissions both in all namespaces and in its own, so one remedy can change several roles. */
-function remediesForSidecar({ needs, reason }: SidecarNeeds, grantee: Grantee, context: ExplainContext): Remedy[] {
+/** A sidecar can lack permissions both in all namespaces and in its own, so one candidate edit can change several roles. */
+function candidateEditsForSidecar(
+  { needs, reason }: SidecarNeeds,
+  grantee: Grantee,
+  context: ExplainContext,
+): CandidateEdit[] {
   const grant = createGrant({ ...grantee, namespace: '' }, context)
   const assigned = [...groupBy(needs, ({ permission }) => permission.namespace)].flatMap(([namespace, inScope]) =>
     Array.from(assignRulesToRoles(inScope, { ...grantee, namespace }), ([role, rules]) => ({ namespace, role, rules })),
@@ -139,15 +152,15 @@ function remediesForSidecar({ needs, reason }: SidecarNeeds, grantee: Grantee, c
   const byRole = groupBy(assigned, ({ role }) => role)
   const extensions = [...byRole].flatMap(([role, parts]) => (role ? { role, rules: rulesOf(parts) } : []))
   const newRoles = inNewRoles(byRole.get(undefined) ?? [])
-  const withExistingRoles = grant.inRoles(extensions).map(remedy => [remedy, ...newRoles])
+  const withExistingRoles = grant.inRoles(extensions).map(candidateEdit => [candidateEdit, ...newRoles])
   return [...withExistingRoles, inNewRoles(assigned)].map(parts => ({
-    ...joinRemedies(parts),
+    ...joinCandidateEdits(parts),
     isUsual: true,
     advice: reason,
   }))
 }
 
-const joinRemedies = (parts: readonly Remedy[]): Remedy => ({
+const joinCandidateEdits = (parts: readonly CandidateEdit[]): CandidateEdit => ({
   title: parts.map(({ title }) => title).join('. '),
   edits: parts.flatMap(({ edits }) => edits),
   danger: parts.find(({ danger }) => danger)?.danger,
@@ -155,7 +168,7 @@ const joinRemedies = (parts: readonly Remedy[]): Remedy => ({
 })
 
 /** These grant exactly what is missing. A person is also offered the same without the names of the objects. */
-function remediesForRequests(needs: readonly Need[], grantee: Grantee, grant: GrantDescriber): Remedy[] {
+function candidateEditsForRequests(needs: readonly Need[], grantee: Grantee, grant: GrantDescriber): CandidateEdit[] {
   const exact = needs.map(({ permission }) => toSingleRule(permission, permission.name !== ''))
   const nameless = exact.map(({ resourceNames, ...rule }) => rule)
   const isAnyNameOffered = !parseServiceAccountUser(grantee.user) && exact.some(({ resourceNames }) => resourceNames)
@@ -172,12 +185,12 @@ interface Extension {
   rules: readonly GrantedRule[]
 }
 
-/** Makes the remedies that give rules to one user, with their titles and dangers. */
+/** Makes the candidate edits that give rules to one user, with their titles and dangers. */
 interface GrantDescriber {
-  inRoles(extensions: readonly Extension[]): Remedy[]
+  inRoles(extensions: readonly Extension[]): CandidateEdit[]
   /** Default: in the namespace in which they are missing. */
-  inNewRole(rules: readonly GrantedRule[], namespace?: string): Remedy
-  byCorrection(correction: RuleCorrection): Remedy
+  inNewRole(rules: readonly GrantedRule[], namespace?: string): CandidateEdit
+  byCorrection(correction: RuleCorrection): CandidateEdit
   describe: DescribeGrant
 }
 
@@ -194,7 +207,7 @@ function createGrant(grantee: Grantee, context: ExplainContext): GrantDescriber 
   const scopeOf = (role: IndexedRole) =>
     index.bindingsOf(role).some(binding => binding.namespace === grantee.namespace) ? grantee.namespace : ''
 
-  function inRoles(extensions: readonly Extension[]): Remedy[] {
+  function inRoles(extensions: readonly Extension[]): CandidateEdit[] {
     const additions = extensions.map(({ role, rules }) => `${formatRules(rules)} to ${role.title}`)
     const namespace = extensions.some(({ role }) => scopeOf(role) === '') ? '' : grantee.namespace
     const title = `Add ${listAnd(additions)}${namespace === grantee.namespace ? '' : ' (for all namespaces)'}`
@@ -207,11 +220,11 @@ function createGrant(grantee: Grantee, context: ExplainContext): GrantDescriber 
     )
     return zipAlternatives(ways).map(edits => ({ title, edits, ...described }))
   }
-  const inNewRole = (rules: readonly GrantedRule[], namespace = grantee.namespace): Remedy => ({
-    ...buildNewRoleRemedy(rules, formatRules(rules), { ...grantee, namespace }, context),
+  const inNewRole = (rules: readonly GrantedRule[], namespace = grantee.namespace): CandidateEdit => ({
+    ...buildNewRoleCandidateEdit(rules, formatRules(rules), { ...grantee, namespace }, context),
     ...describe(rules, namespace),
   })
-  const byCorrection = ({ role, title, changes, granted }: RuleCorrection): Remedy => ({
+  const byCorrection = ({ role, title, changes, granted }: RuleCorrection): CandidateEdit => ({
     title: `${title}. This grants ${formatPermissions(granted)}${scopeOf(role) === grantee.namespace ? '' : ' (for all namespaces)'}`,
     edits: [{ object: role.object, changes, addedRules: [granted], replacesEntries: true }],
     ...describe([granted], scopeOf(role)),
@@ -231,7 +244,7 @@ function bucketObstacle(
   context: ExplainContext,
 ): Obstacle {
   const { user, namespace, resource, bucket } = write
-  const obstacle = { key: `${user} ${namespace} ${resource} ${bucket}`, requests: [request], remedies: [] }
+  const obstacle = { key: `${user} ${namespace} ${resource} ${bucket}`, requests: [request], candidateEdits: [] }
   if (user === DEFAULT_USER) return { ...obstacle, reason: NO_USER }
   const grantee = { user, groups: [], namespace, index }
   const what = `bucket ${bucket} of ${resource}`
@@ -239,6 +252,8 @@ function bucketObstacle(
     title: `Add ${what} to the annotation of ${role.title}`,
     edits: [{ object: role.object, changes: addBucketToRole(role, write) }],
   }))
-  const inNewRole = buildNewRoleRemedy([rule], what, grantee, context, { annotations: buildBucketAnnotation(write) })
-  return { ...obstacle, remedies: [...inRoles, inNewRole] }
+  const inNewRole = buildNewRoleCandidateEdit([rule], what, grantee, context, {
+    annotations: buildBucketAnnotation(write),
+  })
+  return { ...obstacle, candidateEdits: [...inRoles, inNewRole] }
 }

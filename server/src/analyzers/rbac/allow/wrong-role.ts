@@ -3,7 +3,7 @@
 import type { GrantedRule } from '../../../api/request.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import type { Change } from '../../../yaml/change.ts'
-import type { Remedy } from '../../remedy.ts'
+import type { CandidateEdit } from '../../candidate-edit.ts'
 import { findUnboundRoles } from '../evaluate/decide.ts'
 import type { IndexedBinding, IndexedRole, PolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -13,11 +13,11 @@ const RECREATE =
   'The binding must be recreated, because roleRef cannot be changed. Delete it before you apply the edit, or use "kubectl auth reconcile".'
 
 /** The binding must be named after an unbound role that allows the request. It repeats another binding, so nothing is lost. */
-export function buildRoleRefRemedies(
+export function buildRoleRefCandidateEdits(
   permission: RequestAttributes,
   { user, index }: Grantee,
   describe: DescribeGrant,
-): Remedy[] {
+): CandidateEdit[] {
   const bindings = index
     .boundUser(user)
     .map(({ binding }) => binding)

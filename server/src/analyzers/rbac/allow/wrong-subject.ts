@@ -8,8 +8,8 @@ import { mayBeInGap } from '../../../cluster/gap.ts'
 import { parseServiceAccountUser, userOfAccount } from '../../../kubernetes/identities.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import type { CandidateEdit } from '../../candidate-edit.ts'
 import { formatSubjectName } from '../../granted-rule.ts'
-import type { Remedy } from '../../remedy.ts'
 import { roleRuleAllows } from '../evaluate/match.ts'
 import { changeSubjectFix, isCertainSubject } from '../lint/set-subject.ts'
 import type { IndexedBinding, Subject } from '../model.ts'
@@ -18,11 +18,11 @@ import type { Grantee } from './grantee.ts'
 import { objectsOfAccount } from './new-role.ts'
 
 /** Corrects the bindings for a namesake that does not exist, or for an unused "default", if the user needs one of their roles. */
-export function buildSubjectRemedies(
+export function buildSubjectCandidateEdits(
   permission: RequestAttributes,
   { user, index }: Grantee,
   cluster: ManifestCluster,
-): Remedy[] {
+): CandidateEdit[] {
   const account = parseServiceAccountUser(user)
   if (!account || objectsOfAccount(account, index, cluster).length === 0) return []
   const replacesDefault = hasReplacedDefault(account, index, cluster)

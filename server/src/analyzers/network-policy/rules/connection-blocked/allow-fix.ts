@@ -2,8 +2,8 @@
 
 import { isSameObject } from '../../../../objects/object.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
-import type { NewObject } from '../../../remedy.ts'
-import { formatRemedyTitle } from '../../allow/remedies.ts'
+import type { NewObject } from '../../../candidate-edit.ts'
+import { formatCandidateEditTitle } from '../../allow/candidate-edits.ts'
 import { listSideEdits, type SideEdit } from '../../allow/side-edits.ts'
 import { ENDS } from '../../allow/sides.ts'
 import type { TrafficSide } from '../../evaluate/selection.ts'
@@ -24,7 +24,7 @@ export function planAllowFixes(connection: BlockedConnection, denial: Denial, co
   const newPolicies = listNewPolicies(edits).map(newPolicy => placeLikePolicy(newPolicy, context))
   return [
     {
-      title: `${formatRemedyTitle(ends, edits)}${isComplete ? '' : ` (only ${denial.side})`}`,
+      title: `${formatCandidateEditTitle(ends, edits)}${isComplete ? '' : ` (only ${denial.side})`}`,
       changes: edits.flatMap(({ edit }) => ('changes' in edit ? edit.changes : [])),
       ...(newPolicies.length > 0 && { beside: newPolicies }),
     },

@@ -2,7 +2,7 @@
 
 import type { ConnectionChange } from '../../../api/diff.ts'
 import { listAnd } from '../../../base/wording.ts'
-import type { Remedy } from '../../remedy.ts'
+import type { CandidateEdit } from '../../candidate-edit.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { writeDnsLookupRules } from './cilium-writer.ts'
 import { findSideCorrection } from './corrections.ts'
@@ -14,12 +14,12 @@ import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
 /** Corrects each side that has a mistake. Another side gets its shortest edit, if `canAdd`. */
-export function listCorrectingRemedies(
+export function listCorrectingCandidateEdits(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
   context: EditContext,
   canAdd: boolean,
-): Remedy[] {
+): CandidateEdit[] {
   const correctionsOfSides = sides.map(side => findSideCorrection(side, context))
   const corrections = correctionsOfSides.flatMap(correction => correction ?? [])
   const otherSides = sides.filter((_, index) => !correctionsOfSides[index])
@@ -44,55 +44,55 @@ const listExactEdits = (side: DenyingSide, context: EditContext): SideEdit[] =>
   listSideEdits(side, context).filter(({ reusesPeer }) => !reusesPeer)
 
 /** One more entry in a list of peers, on each side that has one. */
-export function listRemediesInLists(
+export function listCandidateEditsInLists(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
   context: EditContext,
-): Remedy[] {
+): CandidateEdit[] {
   const entries = sides.map(side => findListedPeerEdit(side, context))
   if (entries.every(entry => entry === undefined)) return []
   const editsOfSides = sides.map((side, index) => [entries[index] ?? listExactEdits(side, context)].flat())
   return joinSides(needed, editsOfSides).slice(0, 1)
 }
 
-export function listConnectionRemedies(
+export function listConnectionCandidateEdits(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
   context: EditContext,
-): Remedy[] {
-  if (sides.some(({ peer }) => lacksLabels(peer))) return usualRemedies(needed, sides, context)
+): CandidateEdit[] {
+  if (sides.some(({ peer }) => lacksLabels(peer))) return usualCandidateEdits(needed, sides, context)
   const editsOfSides = sides.map(side => listSideEdits(side, context))
-  const narrowRemedies = joinSides(needed, editsOfSides)
+  const narrowCandidateEdits = joinSides(needed, editsOfSides)
   // A dns rule opens more than the request, but no narrower edit works, so it is offered in both ways.
   if (context.evaluator.index.isCilium && sides.some(side => writeDnsLookupRules(side, context).length > 0))
-    return [...usualRemedies(needed, sides, context), ...narrowRemedies]
-  return narrowRemedies
+    return [...usualCandidateEdits(needed, sides, context), ...narrowCandidateEdits]
+  return narrowCandidateEdits
 }
 
-/** The remedies that also allow DNS. Its rule goes next to the new egress rule, if there is one. */
-export function listRemediesWithDns(
+/** The candidate edits that also allow DNS. Its rule goes next to the new egress rule, if there is one. */
+export function listCandidateEditsWithDns(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
   dns: DenyingSide,
   context: EditContext,
-): Remedy[] {
+): CandidateEdit[] {
   if (!sides.some(({ side }) => side === 'egress'))
-    return usualRemedies(needed, sides, context).map(remedy => withDnsEdit(remedy, dns, context))
+    return usualCandidateEdits(needed, sides, context).map(candidateEdit => withDnsEdit(candidateEdit, dns, context))
   const sidesWithDns = sides.map(side => ({ ...side, addsDns: side.side === 'egress' }))
-  return usualRemedies(needed, sidesWithDns, context).map(remedy => ({
-    ...remedy,
-    title: `${remedy.title}. Also allow DNS for ${dns.selectedEnd.title}`,
+  return usualCandidateEdits(needed, sidesWithDns, context).map(candidateEdit => ({
+    ...candidateEdit,
+    title: `${candidateEdit.title}. Also allow DNS for ${dns.selectedEnd.title}`,
     isConnectionStated: onlyOpensDns,
   }))
 }
 
-/** Adds a separate edit for DNS to a remedy. */
-export function withDnsEdit(remedy: Remedy, dns: DenyingSide, context: EditContext): Remedy {
+/** Adds a separate edit for DNS to a candidate edit. */
+export function withDnsEdit(candidateEdit: CandidateEdit, dns: DenyingSide, context: EditContext): CandidateEdit {
   const dnsEdits = listExactEdits(dns, context).slice(0, 1)
   return {
-    ...remedy,
-    title: `${remedy.title}. Also allow DNS for ${dns.selectedEnd.title} in ${formatPlaces(dnsEdits)}`,
-    edits: [...remedy.edits, ...dnsEdits.map(({ edit }) => edit)],
+    ...candidateEdit,
+    title: `${candidateEdit.title}. Also allow DNS for ${dns.selectedEnd.title} in ${formatPlaces(dnsEdits)}`,
+    edits: [...candidateEdit.edits, ...dnsEdits.map(({ edit }) => edit)],
     isConnectionStated: onlyOpensDns,
   }
 }
@@ -101,21 +101,25 @@ const onlyOpensDns = ({ side, before, after, workload }: ConnectionChange): bool
   side === 'egress' && !workload && before.length === 0 && after.every(({ first, last }) => first === 53 && last === 53)
 
 /** They are not ranked by what they open, so none of them may open more than its title says. */
-function usualRemedies(needed: NeededConnection, sides: readonly DenyingSide[], context: EditContext): Remedy[] {
+function usualCandidateEdits(
+  needed: NeededConnection,
+  sides: readonly DenyingSide[],
+  context: EditContext,
+): CandidateEdit[] {
   const editsOfSides = sides.map(side => listExactEdits(side, context))
-  return joinSides(needed, editsOfSides).map(remedy => ({ ...remedy, isUsual: true }))
+  return joinSides(needed, editsOfSides).map(candidateEdit => ({ ...candidateEdit, isUsual: true }))
 }
 
 /** All sides go together from their shortest edit to a new policy. */
-function joinSides(needed: NeededConnection, editsOfSides: readonly SideEdit[][]): Remedy[] {
+function joinSides(needed: NeededConnection, editsOfSides: readonly SideEdit[][]): CandidateEdit[] {
   const length = Math.max(...editsOfSides.map(edits => edits.length))
   return Array.from({ length }, (_, rank) => {
     const chosenEdits = editsOfSides.flatMap(edits => edits[rank] ?? edits.slice(-1))
-    return { title: formatRemedyTitle(needed, chosenEdits), edits: chosenEdits.map(({ edit }) => edit) }
+    return { title: formatCandidateEditTitle(needed, chosenEdits), edits: chosenEdits.map(({ edit }) => edit) }
   })
 }
 
-export function formatRemedyTitle(
+export function formatCandidateEditTitle(
   { from, to, ports }: Pick<NeededConnection, 'from' | 'to' | 'ports'>,
   edits: readonly SideEdit[],
 ): string {

@@ -9,10 +9,10 @@ export interface Obstacle {
   key: string
   requests: readonly Request[]
   /** The shortest first. Each is verified before it is offered. */
-  remedies: readonly Remedy[]
+  candidateEdits: readonly CandidateEdit[]
   /** For a connection: the ends that deny it. */
   sides?: readonly ObstacleSide[]
-  /** If there is no remedy, or none passes: why, as a sentence without its period. */
+  /** If there is no candidate edit, or none passes: why, as a sentence without its period. */
   reason?: string | undefined
   /** Whether a part of a template that is disabled could remove it. Each such part is tried. Default: any part. */
   isPromising?(text: string): boolean
@@ -27,12 +27,12 @@ export interface ObstacleSide {
   peer: { type: 'pod'; workload: KubernetesObject | undefined } | { type: 'address'; hasIp: boolean }
 }
 
-export interface Remedy {
+export interface CandidateEdit {
   /** In the imperative. */
   title: string
   edits: readonly ObjectEdit[]
   /**
-   * A maintainer would write this, although it can open more than the requests. Such remedies are offered first, in their
+   * A maintainer would write this, although it can open more than the requests. Such candidate edits are offered first, in their
    * order. They are left out if the user asks for an exact edit.
    */
   isUsual?: boolean
