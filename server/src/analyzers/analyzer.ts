@@ -11,7 +11,7 @@ import type { ObjectError } from '../request/object-error.ts'
 import { atValue, type Path } from '../yaml/path.ts'
 import { countExpandedValues } from '../yaml/size.ts'
 import type { MappingNode } from '../yaml/tree.ts'
-import type { Obstacle } from './candidate-edit.ts'
+import type { Denial } from './candidate-edit.ts'
 import type { CheckContext, ExplainContext } from './context.ts'
 import { findRisksBeyondCorrection } from './corrections.ts'
 import type { DeployedObjects } from './deployed-objects.ts'
@@ -76,11 +76,11 @@ export interface QuestionSupport {
   /** What differs between two versions of a cluster. Objects that no server stores are compared one at a time. */
   diff?(compared: Compared): Task<DiffDraft>
   /** What denies the first of these requests that is denied; undefined if none is. */
-  obstacle?(
+  denial?(
     objects: readonly KubernetesObject[],
     context: ExplainContext,
     requests: readonly Request[],
-  ): Obstacle | undefined
+  ): Denial | undefined
   /** Finds the places in an object that cause a pasted error; [] if the error is not about this object. */
   findErrorCauses?(object: KubernetesObject, error: ObjectError, version: Minor): Pick<Finding, 'at' | 'message'>[]
   /** The connections that its objects allow between workloads. */

@@ -4,14 +4,14 @@ import type { KubernetesObject } from '../objects/object.ts'
 import type { Change, Json } from '../yaml/change.ts'
 
 /** What denies the first of some requests that is denied. The same can deny others too. */
-export interface Obstacle {
-  /** It stays the same until the obstacle is removed. */
+export interface Denial {
+  /** It stays the same until the denial is removed. */
   key: string
   requests: readonly Request[]
   /** The shortest first. Each is verified before it is offered. */
   candidateEdits: readonly CandidateEdit[]
   /** For a connection: the ends that deny it. */
-  sides?: readonly ObstacleSide[]
+  sides?: readonly DeniedSide[]
   /** If there is no candidate edit, or none passes: why, as a sentence without its period. */
   reason?: string | undefined
   /** Whether a part of a template that is disabled could remove it. Each such part is tried. Default: any part. */
@@ -19,7 +19,7 @@ export interface Obstacle {
 }
 
 /** One end of a connection whose policies deny it. */
-export interface ObstacleSide {
+export interface DeniedSide {
   side: 'egress' | 'ingress'
   /** The workload of this end; undefined if no file has it. */
   selectedEnd: KubernetesObject | undefined

@@ -3,12 +3,12 @@ import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../analyzer.ts'
 import { schemaOfKind } from '../schemas.ts'
 import { analyzeDriver } from './analyze.ts'
+import { findMountDenial } from './denial.ts'
 import { diffDrivers } from './diff.ts'
 import { createDriverRuleContext, type DriverRuleContext } from './driver-context.ts'
 import { editing } from './editor/editing.ts'
 import { findImmutableFieldCauses } from './error-causes.ts'
 import { createMountExplainer } from './explain/explain.ts'
-import { findMountObstacle } from './obstacle.ts'
 import { findDriverReferences } from './references.ts'
 import { findDriverRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
@@ -34,7 +34,7 @@ export default defineAnalyzer<DriverRuleContext>({
   questions: {
     explain: createMountExplainer,
     diff: diffDrivers,
-    obstacle: findMountObstacle,
+    denial: findMountDenial,
     findErrorCauses: findImmutableFieldCauses,
   },
   relations: {

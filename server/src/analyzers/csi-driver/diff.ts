@@ -46,12 +46,12 @@ function changesOf(
   }
   if (version === 'before') return { drivers: [entry('', REMOVED)] }
   const both = old ? [object, old] : [object]
-  const obstacle = both.some(canDifferFromText)
+  const denial = both.some(canDifferFromText)
     ? 'is a template or has a syntax error'
     : both.some(driverObject => analyzeDriver(driverObject, context).rejected) &&
       'kube-apiserver rejects in one version'
-  if (obstacle)
-    return { notCompared: [{ reason: `${formatKindAndName(object)}, which ${obstacle}`, cause: causesAt()[0] }] }
+  if (denial)
+    return { notCompared: [{ reason: `${formatKindAndName(object)}, which ${denial}`, cause: causesAt()[0] }] }
   const [now, was] = [readDriverWithDefaults(object, context), old && readDriverWithDefaults(old, context)]
   const effects = listDriverEffects(now, context.version)
   if (!was) return { drivers: [entry('', ['New.', ...effects.map(({ words }) => words)].join(' '))] }

@@ -7,7 +7,7 @@ import { validateOnce } from '../context.ts'
 import type { Finding } from '../finding.ts'
 import { schemaOfKind } from '../schemas.ts'
 import { nullLabelFindings } from '../validation/label-without-value.ts'
-import { findConnectionObstacle } from './allow/obstacle.ts'
+import { findConnectionDenial } from './allow/denial.ts'
 import { diffConnections } from './diff/connection-changes.ts'
 import { editing } from './editor/editing.ts'
 import { namespacesWithPolicies, policyPartitionKey } from './evaluate/policies.ts'
@@ -54,7 +54,7 @@ const analyzer = defineAnalyzer<PolicyContext>({
         createEvaluatorForObjects(objects, context),
         scope,
       ),
-    obstacle: findConnectionObstacle,
+    denial: findConnectionDenial,
     diff: diffConnections,
   },
   relations: {

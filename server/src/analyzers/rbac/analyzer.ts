@@ -1,7 +1,7 @@
 import { defineAnalyzer } from '../analyzer.ts'
 import { validateOnce } from '../context.ts'
 import { schemaOfKind } from '../schemas.ts'
-import { findPermissionObstacle } from './allow/obstacle.ts'
+import { findPermissionDenial } from './allow/denial.ts'
 import { analyzeRbacObject } from './analyze.ts'
 import { isDefaultRbacObject } from './default-roles.ts'
 import { indexUnguardedRbac } from './deployed-index.ts'
@@ -55,7 +55,7 @@ export default defineAnalyzer<RbacContext>({
     permissions: (objects, context, { user, groups }) =>
       listUserPermissions(user, groups, indexUnguardedRbac(objects, context), context),
     diff: diffPermissions,
-    obstacle: findPermissionObstacle,
+    denial: findPermissionDenial,
     holders: (objects, context, request) =>
       findPermissionHolders(request, context, indexUnguardedRbac(objects, context)),
   },

@@ -1,6 +1,6 @@
 /** Decides whether an edit that works also fits the repository. docs/allow.md has these rules for users. */
 
-import { type CandidateEdit, type Obstacle, type ObstacleSide, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
+import { type CandidateEdit, type Denial, type DeniedSide, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -14,18 +14,18 @@ import { findKeyInTemplate } from './template.ts'
 const isFromChart = (object: KubernetesObject | undefined, { chart }: InstalledChart): boolean =>
   object !== undefined && installedChartOf(object)?.chart === chart
 
-const hasPeerInChart = ({ peer }: ObstacleSide, installed: InstalledChart): boolean =>
+const hasPeerInChart = ({ peer }: DeniedSide, installed: InstalledChart): boolean =>
   peer.type === 'pod' && isFromChart(peer.workload, installed)
 
 /** Whether every user of a chart needs the edit, so that it belongs in a template. Lists in the values are for other peers. */
-export const isInternalToChart = ({ sides = [] }: Obstacle, installed: InstalledChart): boolean =>
+export const isInternalToChart = ({ sides = [] }: Denial, installed: InstalledChart): boolean =>
   sides.every(side => hasPeerInChart(side, installed))
 
 /**
  * Whether a candidate edit, written into a template, would give all users of the chart a caller of one installation. Egress rules are
  * usually the same for all users, and a template with a namespaceSelector already names pods outside the chart.
  */
-export function addsCallerToChart(candidateEdit: CandidateEdit, { sides = [] }: Obstacle, snapshot: Snapshot): boolean {
+export function addsCallerToChart(candidateEdit: CandidateEdit, { sides = [] }: Denial, snapshot: Snapshot): boolean {
   const ingress = sides.find(({ side }) => side === 'ingress')
   if (!ingress || candidateEdit.correction) return false
   return candidateEdit.edits.some(edit => {
@@ -76,7 +76,7 @@ function* listBrokenRules(snapshot: Snapshot, uris: readonly string[], options: 
 /** Whether a candidate edit puts an error about one namespace into a ClusterRole that an earlier candidate edit of the same edit has created. */
 export function widensNewClusterRole(
   { edits }: CandidateEdit,
-  { requests }: Obstacle,
+  { requests }: Denial,
   earlier: readonly CandidateEdit[],
 ): boolean {
   if (!requests.some(request => 'verb' in request && request.namespace)) return false

@@ -1,6 +1,6 @@
-/** The ways to remove an obstacle, each as the files that it would leave. */
+/** The ways to remove a denial, each as the files that it would leave. */
 
-import type { CandidateEdit, Obstacle } from '../../analyzers/candidate-edit.ts'
+import type { CandidateEdit, Denial } from '../../analyzers/candidate-edit.ts'
 import type { Request } from '../../api/request.ts'
 import type { Task } from '../../base/task.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
@@ -48,9 +48,9 @@ export interface ProposedEdit {
   lines: number
 }
 
-/** An obstacle, and where it was found. */
-export interface Denial {
-  obstacle: Obstacle
+/** A denial, and where it was found. */
+export interface DenialContext {
+  denial: Denial
   cluster: AskedCluster
   question: Question
 }
@@ -64,18 +64,18 @@ export interface Proposal {
 }
 
 /** The candidate edits as changes of objects, the preferred one first. They are made on top of the `earlier` edit. */
-export function proposeObjectEdits(denial: Denial, earlier: ProposedEdit, isExact: boolean): Proposal[] {
-  const { obstacle, cluster } = denial
-  const candidateEdits = listCandidateEdits(obstacle, isExact).filter(
-    candidateEdit => !widensNewClusterRole(candidateEdit, obstacle, earlier.candidateEdits),
+export function proposeObjectEdits(context: DenialContext, earlier: ProposedEdit, isExact: boolean): Proposal[] {
+  const { denial, cluster } = context
+  const candidateEdits = listCandidateEdits(denial, isExact).filter(
+    candidateEdit => !widensNewClusterRole(candidateEdit, denial, earlier.candidateEdits),
   )
   const proposals = candidateEdits.map((candidateEdit): Proposal => {
     const preference = isExact ? 'unusual' : preferenceOfCandidateEdit(candidateEdit)
-    const start = withCandidateEdit(earlier, candidateEdit, preference, obstacle)
+    const start = withCandidateEdit(earlier, candidateEdit, preference, denial)
     const isMisfit = ({ edits, missesOtherOverlays }: Placement) =>
       (missesOtherOverlays === true && !isExact) ||
       (edits.some(({ uri }) => earlier.snapshot.project().charts.isOfChart(resolvePath(uri))) &&
-        addsCallerToChart(candidateEdit, obstacle, earlier.snapshot))
+        addsCallerToChart(candidateEdit, denial, earlier.snapshot))
     function* edits() {
       const placements = cluster.hasPlace ? findPlacements(candidateEdit.edits, earlier.snapshot, cluster) : []
       for (const placement of placements)
@@ -89,22 +89,17 @@ export function proposeObjectEdits(denial: Denial, earlier: ProposedEdit, isExac
 
 /** The candidate edits that the values of a chart can express, and its switches. */
 export function* proposeValuesEdits(
-  { obstacle, question }: Denial,
+  { denial, question }: DenialContext,
   earlier: ProposedEdit,
   isExact: boolean,
   omissions: Set<string>,
 ): Task<(Proposal & ValuesCandidateEdit)[]> {
   const { id } = findQuestionAnalyzer(question)
-  const candidateEdits = listCandidateEdits(obstacle, isExact).filter(({ correction }) => !correction)
-  const inValues = yield* proposeValues(
-    { ...obstacle, candidateEdits },
-    listPolicyKinds(id),
-    earlier.snapshot,
-    omissions,
-  )
+  const candidateEdits = listCandidateEdits(denial, isExact).filter(({ correction }) => !correction)
+  const inValues = yield* proposeValues({ ...denial, candidateEdits }, listPolicyKinds(id), earlier.snapshot, omissions)
   const proposals = inValues.map(values => {
-    const preference = isExact ? 'unusual' : preferenceOfValues(values, { ...obstacle, candidateEdits })
-    const start = withCandidateEdit(earlier, values.candidateEdit, preference, obstacle)
+    const preference = isExact ? 'unusual' : preferenceOfValues(values, { ...denial, candidateEdits })
+    const start = withCandidateEdit(earlier, values.candidateEdit, preference, denial)
     return { ...values, preference, edits: () => [withFileEdits(start, { edits: values.fileEdits, isInBase: false })] }
   })
   return proposals.sort(comparePreferences)
@@ -114,7 +109,7 @@ export const comparePreferences = (a: { preference: Preference }, b: { preferenc
   PREFERENCES.indexOf(a.preference) - PREFERENCES.indexOf(b.preference)
 
 /** An exact edit only adds, and opens nothing else. */
-const listCandidateEdits = ({ candidateEdits }: Obstacle, isExact: boolean): CandidateEdit[] =>
+const listCandidateEdits = ({ candidateEdits }: Denial, isExact: boolean): CandidateEdit[] =>
   candidateEdits.filter(({ isUsual, correction }) => !(isExact && (isUsual || correction)))
 
 export const hasOnlyNewObjects = ({ edits }: CandidateEdit): boolean => edits.every(edit => 'values' in edit)
@@ -125,22 +120,22 @@ function preferenceOfCandidateEdit(candidateEdit: CandidateEdit): Preference {
   return hasOnlyNewObjects(candidateEdit) ? 'new object' : 'object at fault'
 }
 
-function preferenceOfValues({ ofObject, isDefault, installed }: ValuesCandidateEdit, obstacle: Obstacle): Preference {
+function preferenceOfValues({ ofObject, isDefault, installed }: ValuesCandidateEdit, denial: Denial): Preference {
   if (!ofObject) return 'switch'
-  if (!ofObject.isUsual && obstacle.candidateEdits.some(({ isUsual }) => isUsual)) return 'unusual'
+  if (!ofObject.isUsual && denial.candidateEdits.some(({ isUsual }) => isUsual)) return 'unusual'
   // The authors of a chart leave its lists of further rules to their users.
-  return isDefault && isInternalToChart(obstacle, installed) ? 'list for users' : 'list'
+  return isDefault && isInternalToChart(denial, installed) ? 'list for users' : 'list'
 }
 
 const withCandidateEdit = (
   edit: ProposedEdit,
   candidateEdit: CandidateEdit,
   preference: Preference,
-  obstacle: Obstacle,
+  denial: Denial,
 ): ProposedEdit => ({
   ...edit,
   candidateEdits: [...edit.candidateEdits, candidateEdit],
-  senders: [...edit.senders, senderOfRequest(obstacle.requests[0])],
+  senders: [...edit.senders, senderOfRequest(denial.requests[0])],
   preference,
 })
 

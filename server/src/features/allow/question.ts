@@ -1,7 +1,7 @@
 /** The cluster in which requests are allowed. If targets are alternatives, an edit is for one of them. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
-import { type Obstacle, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
+import { type Denial, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import type { Participant } from '../../analyzers/reads.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
@@ -76,38 +76,38 @@ export interface AskedCluster {
   /** Whether there are such clusters, and all of them deny the question too. */
   areAllAlternativesDenied(): boolean
   /** What denies the first request of the question that is denied. */
-  findObstacle(): Obstacle | undefined
+  findDenial(): Denial | undefined
   /** The policies, roles and bindings that kube-apiserver rejects. */
   listRejected(): readonly KubernetesObject[]
 }
 
-/** A question as `explain` asks it, but the answer of a cluster is its obstacle. */
-function createObstacleQuery(question: Question, options: ExplainOptions): SnapshotQuery<Obstacle | undefined> {
+/** A question as `explain` asks it, but the answer of a cluster is its denial. */
+function createDenialQuery(question: Question, options: ExplainOptions): SnapshotQuery<Denial | undefined> {
   const [request] = question.requests
   return {
     analyzer: findQuestionAnalyzer(question),
     request,
     participants: listParticipants(request),
     namespaces: listRequestNamespaces(request),
-    ask: cluster => completedTask(askForObstacle(cluster, question, options)),
+    ask: cluster => completedTask(askForDenial(cluster, question, options)),
     isSame: (a, b) => a?.key === b?.key,
-    weightOf: obstacle => Number(obstacle !== undefined),
-    decidingObjects: obstacle => (obstacle ? listBlamedObjects(obstacle) : []),
-    wordFor: obstacle => (obstacle ? 'denied' : 'allowed'),
-    isObserved: 'wasDenied' in request && request.wasDenied ? obstacle => obstacle !== undefined : undefined,
+    weightOf: denial => Number(denial !== undefined),
+    decidingObjects: denial => (denial ? listBlamedObjects(denial) : []),
+    wordFor: denial => (denial ? 'denied' : 'allowed'),
+    isObserved: 'wasDenied' in request && request.wasDenied ? denial => denial !== undefined : undefined,
   }
 }
 
-const listBlamedObjects = ({ candidateEdits }: Obstacle) =>
+const listBlamedObjects = ({ candidateEdits }: Denial) =>
   candidateEdits.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
 
-const askForObstacle = (
+const askForDenial = (
   cluster: Cluster,
   question: Question,
   options: ExplainOptions,
   snapshot?: Snapshot,
-): Obstacle | undefined =>
-  findQuestionAnalyzer(question).questions.obstacle?.(
+): Denial | undefined =>
+  findQuestionAnalyzer(question).questions.denial?.(
     cluster.memo(policyObjects),
     {
       ...resolveServerSettings(options),
@@ -119,7 +119,7 @@ const askForObstacle = (
 
 /** Chooses the clusters of a question. `toAsked` adds what an edit needs to know about one, in its most likely namespace. */
 function* prepareQuestion(snapshot: Snapshot, question: Question, options: ExplainOptions) {
-  const query = createObstacleQuery(question, options)
+  const query = createDenialQuery(question, options)
   const { selection, context } = yield* prepareQuery(snapshot, query, options)
   const toAsked = (
     candidate: ChosenCluster,
@@ -130,12 +130,12 @@ function* prepareQuestion(snapshot: Snapshot, question: Question, options: Expla
     selected: selection.selected,
     hasAlternatives: selection.clusters.length > 1,
     areAllAlternativesDenied: () =>
-      selection.clusters.length > 1 && selection.clusters.every(cluster => toAsked(cluster).findObstacle()),
+      selection.clusters.length > 1 && selection.clusters.every(cluster => toAsked(cluster).findDenial()),
     hasPlace:
       !selection.isEmpty &&
       query.participants.every(participant => participant.type !== 'account' || isAccountOf(candidate, participant)),
-    findObstacle: () =>
-      askForObstacle(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options, snapshot),
+    findDenial: () =>
+      askForDenial(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options, snapshot),
     listRejected: () => context.admittedIn(candidate).rejected,
   })
   return { selection, context, toAsked }
@@ -194,17 +194,17 @@ export function* findDenyingCopies(snapshot: Snapshot, question: Question, optio
 }
 
 /** Returns none if the cluster allows the question. */
-function toDenyingCopy({ candidate, findObstacle }: AskedCluster, { nameOf }: Snapshot, question: Question): Copy[] {
-  const obstacle = findObstacle()
-  if (!obstacle) return []
+function toDenyingCopy({ candidate, findDenial }: AskedCluster, { nameOf }: Snapshot, question: Question): Copy[] {
+  const denial = findDenial()
+  if (!denial) return []
   const paths = candidate.targets.map(({ path }) => path)
-  const home = findSourcePaths(listBlamedObjects(obstacle), candidate).find(path => paths.includes(path))
+  const home = findSourcePaths(listBlamedObjects(denial), candidate).find(path => paths.includes(path))
   const isBound = (participant: Participant) => candidate.targets.some(target => bindsAccount(target, participant))
   return [
     {
       name: nameOf(home ?? paths[0] ?? ''),
       paths: new Set(paths),
-      hasObjectAtFault: obstacle.candidateEdits.some(({ edits }) => edits.some(edit => 'object' in edit)),
+      hasObjectAtFault: denial.candidateEdits.some(({ edits }) => edits.some(edit => 'object' in edit)),
       bindsAccount: listParticipants(question.requests[0]).some(isBound),
     },
   ]

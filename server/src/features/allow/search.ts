@@ -1,4 +1,4 @@
-/** Removes one obstacle after the other, until the requests are allowed in their copy. */
+/** Removes one denial after the other, until the requests are allowed in their copy. */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
@@ -7,11 +7,11 @@ import { renewBudget, type Snapshot } from '../../workspace/snapshot.ts'
 import { answerRequest } from '../query/answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
 import { findAskedCluster, type Question } from './question.ts'
-import { removeObstacle } from './remove-obstacle.ts'
+import { removeDenial } from './remove-denial.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 
 export interface SearchResult {
-  /** The best first. If there are several obstacles, the best edit for each is joined into one. */
+  /** The best first. If there are several denials, the best edit for each is joined into one. */
   edits: VerifiedEdit[]
   /** The requests that stay denied, with the reason. */
   denied: Map<Request, string>
@@ -22,7 +22,7 @@ export interface SearchResult {
  * search starts again without it.
  */
 export function* searchEdits(search: Search): Task<SearchResult> {
-  const { edits, reasons, edited } = yield* removeAllObstacles(search)
+  const { edits, reasons, edited } = yield* removeAllDenials(search)
   const [best = search.start, ...others] = edits
   const deniedAfterBest = yield* deniedByExplain(best, search, { reasons, edited })
   const denied = new Map([...reasons, ...deniedAfterBest])
@@ -47,16 +47,16 @@ function withoutRequests(question: Question, isLeftOut: (request: Request) => bo
 }
 
 interface Progress {
-  /** Why no edit removes the obstacle of a request. */
+  /** Why no edit removes the denial of a request. */
   reasons: Map<Request, string>
   edited: Set<Request>
 }
 
 /**
- * Removes what denies the requests, one obstacle at a time, each on top of the best edit so far. Alternatives are
- * only kept for the first obstacle. A request whose obstacle cannot be removed is given up, with the reason.
+ * Removes what denies the requests, one denial at a time, each on top of the best edit so far. Alternatives are
+ * only kept for the first denial. A request whose denial cannot be removed is given up, with the reason.
  */
-function* removeAllObstacles(search: Search): Task<Progress & { edits: VerifiedEdit[] }> {
+function* removeAllDenials(search: Search): Task<Progress & { edits: VerifiedEdit[] }> {
   const { start, questions, options } = search
   const progress: Progress = { reasons: new Map(), edited: new Set() }
   let edits: VerifiedEdit[] = []
@@ -65,15 +65,15 @@ function* removeAllObstacles(search: Search): Task<Progress & { edits: VerifiedE
     for (let question: Question | undefined = whole; question; ) {
       const current = edits[0] ?? start
       const cluster = yield* findAskedCluster(current, question, options)
-      const obstacle = cluster.findObstacle()
-      if (!obstacle) break
-      const verified = yield* removeObstacle({ obstacle, cluster, question }, current, search)
+      const denial = cluster.findDenial()
+      if (!denial) break
+      const verified = yield* removeDenial({ denial, cluster, question }, current, search)
       if (verified.length > 0) {
         edits = current === start ? verified : verified.slice(0, 1)
-        for (const request of obstacle.requests) progress.edited.add(request)
+        for (const request of denial.requests) progress.edited.add(request)
         continue
       }
-      const { reason, requests } = obstacle
+      const { reason, requests } = denial
       if (reason !== undefined) for (const request of requests) progress.reasons.set(request, reason)
       question = withoutRequests(question, request => requests.includes(request))
     }
@@ -82,18 +82,18 @@ function* removeAllObstacles(search: Search): Task<Progress & { edits: VerifiedE
 }
 
 /**
- * Keeps the alternatives that allow as much as the best edit. The best edit can remove further obstacles that
+ * Keeps the alternatives that allow as much as the best edit. The best edit can remove further denials that
  * another one leaves, as a ClusterRole does for other namespaces.
  */
 function* asCompleteAsFirst(edits: readonly VerifiedEdit[], { questions, options }: Search): Task<VerifiedEdit[]> {
   if (edits.length < 2) return [...edits]
-  const obstaclesLeft = yield* mapTask(edits, function* (edit) {
+  const denialsLeft = yield* mapTask(edits, function* (edit) {
     const keys = yield* mapTask(questions, function* (question) {
-      return (yield* findAskedCluster(edit, question, options)).findObstacle()?.key
+      return (yield* findAskedCluster(edit, question, options)).findDenial()?.key
     })
     return keys.join()
   })
-  return edits.filter((_, i) => obstaclesLeft[i] === obstaclesLeft[0])
+  return edits.filter((_, i) => denialsLeft[i] === denialsLeft[0])
 }
 
 /**
@@ -105,11 +105,11 @@ function* deniedByExplain(edit: VerifiedEdit, { questions, options }: Search, { 
   for (const question of questions) {
     for (const request of question.requests.filter(candidate => !reasons.has(candidate))) {
       const alone: Question = { ...question, requests: [request] }
-      const isObstructed = (yield* findAskedCluster(edit, alone, options)).findObstacle() !== undefined
+      const isDenied = (yield* findAskedCluster(edit, alone, options)).findDenial() !== undefined
       // `explain` does not see printed objects, or what is disabled.
-      if (edit.printed.length > 0 && !isObstructed) continue
+      if (edit.printed.length > 0 && !isDenied) continue
       const verdict = yield* verdictUnlessAllowed(request, edit.snapshot, edited.has(request), options)
-      if (verdict !== undefined || isObstructed) denied.set(request, verdict ?? 'No file can take the edit')
+      if (verdict !== undefined || isDenied) denied.set(request, verdict ?? 'No file can take the edit')
     }
   }
   return denied

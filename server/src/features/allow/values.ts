@@ -1,6 +1,6 @@
 /** The edits that only change the values of a chart: a switch, or a list that a template prints. */
 
-import { type CandidateEdit, type Obstacle, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
+import { type CandidateEdit, type Denial, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
@@ -32,29 +32,29 @@ export interface ValuesCandidateEdit {
   isPeerList?: boolean
 }
 
-/** Finds the values that may remove an obstacle. `kinds` are those of the objects that decide. */
+/** Finds the values that may remove a denial. `kinds` are those of the objects that decide. */
 export function* proposeValues(
-  obstacle: Obstacle,
+  denial: Denial,
   kinds: readonly string[],
   snapshot: Snapshot,
   omissions: Set<string>,
 ): Task<ValuesCandidateEdit[]> {
   const charts = new Set(
-    obstacle.candidateEdits
+    denial.candidateEdits
       .flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
       .flatMap(object => installedChartOf(object) ?? []),
   )
-  const byChart = yield* mapTask(charts, installed => editsForChart(installed, obstacle, kinds, snapshot, omissions))
+  const byChart = yield* mapTask(charts, installed => editsForChart(installed, denial, kinds, snapshot, omissions))
   return byChart.flat()
 }
 
 /**
- * The edits of a chart's values that can remove an obstacle: a switch that turns on a template, or items in a list of
+ * The edits of a chart's values that can remove a denial: a switch that turns on a template, or items in a list of
  * further rules. The chart's own values.yaml gets no items that name one release.
  */
 function* editsForChart(
   installed: InstalledChart,
-  { candidateEdits, isPromising = () => true }: Obstacle,
+  { candidateEdits, isPromising = () => true }: Denial,
   kinds: readonly string[],
   snapshot: Snapshot,
   omissions: Set<string>,

@@ -14,10 +14,10 @@ import { diffEdit, type EditDiff } from '../diff/diff.ts'
 import { joinDiffs } from '../diff/merge.ts'
 import { addsWarning } from './fit.ts'
 import { isForEveryone } from './pasted-text.ts'
-import type { Denial, ProposedEdit } from './proposed-edit.ts'
+import type { DenialContext, ProposedEdit } from './proposed-edit.ts'
 import { type AskedCluster, findAskedCluster, findQuestionAnalyzer, type Question } from './question.ts'
 
-/** An edit that has removed an obstacle, and breaks nothing. */
+/** An edit that has removed a denial, and breaks nothing. */
 export interface VerifiedEdit extends ProposedEdit {
   /** The changes apart from the requests, with the files' own values. Edits are rejected and ranked by them. */
   alsoOpens: Diff
@@ -54,20 +54,24 @@ export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({
   findAllChanges: () => completedTask(joinDiffs([])),
 })
 
-/** Returns undefined unless the edit removes the obstacle, breaks nothing, and closes nothing that is used. */
-export function* verifyEdit(proposed: ProposedEdit, denial: Denial, search: Search): Task<VerifiedEdit | undefined> {
+/** Returns undefined unless the edit removes the denial, breaks nothing, and closes nothing that is used. */
+export function* verifyEdit(
+  proposed: ProposedEdit,
+  context: DenialContext,
+  search: Search,
+): Task<VerifiedEdit | undefined> {
   const { start, questions, options, isPasted } = search
-  const cluster = yield* findAskedCluster(proposed, denial.question, options)
-  if (countFaults(cluster) > countFaults(denial.cluster)) return undefined
-  if (cluster.findObstacle()?.key === denial.obstacle.key) return undefined
-  if (proposed.preference === 'correction' && changesOtherKinds(denial, cluster)) return undefined
+  const cluster = yield* findAskedCluster(proposed, context.question, options)
+  if (countFaults(cluster) > countFaults(context.cluster)) return undefined
+  if (cluster.findDenial()?.key === context.denial.key) return undefined
+  if (proposed.preference === 'correction' && changesOtherKinds(context, cluster)) return undefined
   const { enabled, inAsked, complete } = yield* findSideEffects(start, proposed, questions, options)
   const verified = { ...proposed, alsoOpens: enabled, findAllChanges: complete, hasNewWarning: false }
   if (isPasted && enabled.permissions.some(isForEveryone)) return undefined
   if (closesAny(verified)) return undefined
   const isShared = proposed.preference === 'object at fault' && grantsToOthers(inAsked, proposed)
   // A role that gets a dangerous permission can have a warning, which the title already gives.
-  const isChecked = denial.obstacle.sides !== undefined && !options.exact
+  const isChecked = context.denial.sides !== undefined && !options.exact
   const hasNewWarning =
     isChecked && (yield* addsWarning(start.snapshot, proposed.snapshot, [...proposed.texts.keys()], options))
   return { ...verified, hasNewWarning, preference: isShared ? 'unusual' : verified.preference }
@@ -85,7 +89,7 @@ const countFaults = ({ listRejected, candidate }: AskedCluster): number =>
   listRejected().length + candidate.targets.flatMap(({ gaps }) => gaps).filter(isBuildError).length
 
 /** A wrong port can come from a value that the Service and the container print too. Correcting that would move them. */
-function changesOtherKinds({ cluster: before, question }: Denial, after: AskedCluster): boolean {
+function changesOtherKinds({ cluster: before, question }: DenialContext, after: AskedCluster): boolean {
   const policyKinds = listPolicyKinds(findQuestionAnalyzer(question).id)
   const listTexts = ({ candidate }: AskedCluster) =>
     candidate.targets

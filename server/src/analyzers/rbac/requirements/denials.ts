@@ -9,14 +9,14 @@ import type { Program } from './program.ts'
 import { listProgramsByContainer } from './sources.ts'
 
 /** A container with its missing permissions, from all sources. */
-export interface Denial {
+export interface UnmetRequirements {
   workload: Workload
   /** The first of its programs that lacks a permission. */
   program: Program
   missing: ComparedPermission[]
 }
 
-function listWorkloadDenials(workload: Workload, grants: Grants, version: Minor): Denial[] {
+function listWorkloadDenials(workload: Workload, grants: Grants, version: Minor): UnmetRequirements[] {
   const listMissing = ({ requirements }: Program) =>
     requirements
       .flatMap(requirement => compareRequirement(requirement, workload, grants))
@@ -28,7 +28,7 @@ function listWorkloadDenials(workload: Workload, grants: Grants, version: Minor)
   })
 }
 
-export function listAccountDenials(user: string, grants: Grants, version: Minor): Denial[] {
+export function listAccountDenials(user: string, grants: Grants, version: Minor): UnmetRequirements[] {
   const workloads = grants.cluster.memo(groupWorkloadsByUser).get(user) ?? []
   return workloads.flatMap(workload => listWorkloadDenials(workload, grants, version))
 }

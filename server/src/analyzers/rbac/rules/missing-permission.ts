@@ -11,7 +11,7 @@ import { defineRule } from '../../rule.ts'
 import { indexDeployedRbac } from '../deployed-index.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { joinIntoRequirements, userOfWorkload } from '../requirements/compare.ts'
-import { type Denial, listAccountDenials } from '../requirements/denials.ts'
+import { listAccountDenials, type UnmetRequirements } from '../requirements/denials.ts'
 import { formatMissingRequirements } from '../requirements/requirement.ts'
 import { listProgramsByContainer } from '../requirements/sources.ts'
 
@@ -90,8 +90,8 @@ function createDenialLookup(deployed: DeployedObjects) {
 }
 
 /** Drops a generic program if the warning for a sidecar, or for an earlier container, has all that it lacks. */
-function withoutRepeatedCauses(denials: readonly Denial[]): Denial[] {
-  const listRequests = ({ missing }: Denial) => missing.map(({ request }) => formatRequest(request))
+function withoutRepeatedCauses(denials: readonly UnmetRequirements[]): UnmetRequirements[] {
+  const listRequests = ({ missing }: UnmetRequirements) => missing.map(({ request }) => formatRequest(request))
   const kept = denials.filter(({ program }) => !program.isGeneric)
   const reported = new Set(kept.flatMap(listRequests))
   for (const denial of denials.filter(({ program }) => program.isGeneric)) {
@@ -102,7 +102,7 @@ function withoutRepeatedCauses(denials: readonly Denial[]): Denial[] {
   return kept
 }
 
-function toFinding({ workload, program, missing }: Denial): Finding {
+function toFinding({ workload, program, missing }: UnmetRequirements): Finding {
   const missingRequests = missing.map(({ request }) => request)
   return {
     rule: rule.id,

@@ -8,13 +8,13 @@ import { listSideEdits, type SideEdit } from '../../allow/side-edits.ts'
 import { ENDS } from '../../allow/sides.ts'
 import type { TrafficSide } from '../../evaluate/selection.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { type BlockedConnection, type Denial, toCautiousEndpoint } from './denials.ts'
+import { type BlockedConnection, type BlockingSide, toCautiousEndpoint } from './denials.ts'
 
 /**
  * Plans the fix for a connection that is reported for `denial`. If the other end also denies it and cannot be changed from
  * here, the title says so. It is not preferred: the author of the policy decides what it allows.
  */
-export function planAllowFixes(connection: BlockedConnection, denial: Denial, context: PolicyContext): FixPlan[] {
+export function planAllowFixes(connection: BlockedConnection, denial: BlockingSide, context: PolicyContext): FixPlan[] {
   const { from, to, port, denials } = connection
   if (from.labels.size === 0 || to.labels.size === 0) return []
   const editsOfAllEnds = denials.flatMap(({ side }) => findSideEdit(connection, side, context) ?? [])

@@ -11,7 +11,7 @@ import {
   listConnectionsOfCall,
   listServiceWorkloads,
 } from './configured-calls.ts'
-import { type BlockedConnection, type Denial, findDenials, toCautiousEndpoint } from './denials.ts'
+import { type BlockedConnection, type BlockingSide, findDenials, toCautiousEndpoint } from './denials.ts'
 import { isOppositeDirectionAdmitted } from './opposite-direction.ts'
 import { isExplainedByOtherWarning } from './other-warnings.ts'
 
@@ -24,7 +24,7 @@ export interface CausedCall {
   call: BlockedCall
   /** The Service that denies it, the workload whose egress denies it, or the ConfigMap that asks for it. */
   cause: object
-  denial: Denial
+  denial: BlockingSide
 }
 
 /** All policies of a cluster have the same evaluator. */

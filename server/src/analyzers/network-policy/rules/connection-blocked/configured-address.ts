@@ -7,7 +7,7 @@ import { formatNeededPort } from '../../allow/needed.ts'
 import { isOtherPolicy, type PolicyContext } from '../../policy-context.ts'
 import { planAllowFixes } from './allow-fix.ts'
 import { type CausedCall, listBlockedCallsByCause } from './blocked-calls.ts'
-import { type Denial, missingRulePlace } from './denials.ts'
+import { type BlockingSide, missingRulePlace } from './denials.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -39,7 +39,7 @@ export default defineCheck<PolicyContext>()({
 })
 
 /** Whether a chart leaves the rules of a policy to the user who switches it on. */
-const isLeftToChartUser = ({ side }: Denial, { isEnabledForCheck, policy }: PolicyContext): boolean =>
+const isLeftToChartUser = ({ side }: BlockingSide, { isEnabledForCheck, policy }: PolicyContext): boolean =>
   isEnabledForCheck && policy[side].length === 0
 
 const linkToSetting = ({ call: { from, service, setting } }: CausedCall): RelatedPath => ({

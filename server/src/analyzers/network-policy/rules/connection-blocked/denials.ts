@@ -29,7 +29,7 @@ export interface WantedConnection {
 }
 
 /** One end that denies a connection. */
-export interface Denial {
+export interface BlockingSide {
   side: TrafficSide
   /** The NetworkPolicies that isolate this end, the most specific one first. */
   policies: IndexedPolicy[]
@@ -39,7 +39,7 @@ export interface Denial {
 
 export interface BlockedConnection extends WantedConnection {
   /** Ingress comes first. */
-  denials: Denial[]
+  denials: BlockingSide[]
 }
 
 const DECIDING_KINDS = [...NETWORK_POLICY_KINDS, ...WORKLOAD_KINDS, 'Service', 'ConfigMap', 'Namespace']
@@ -62,7 +62,7 @@ export const toCautiousEndpoint = (workload: Workload, { cluster }: PolicyContex
   cluster.memo(createEndpoints)(workload)
 
 /** Lists the ends whose NetworkPolicies certainly deny a connection. */
-export function findDenials(connection: WantedConnection, context: PolicyContext): Denial[] {
+export function findDenials(connection: WantedConnection, context: PolicyContext): BlockingSide[] {
   const { from, to, port } = connection
   const [source, destination] = [toCautiousEndpoint(from, context), toCautiousEndpoint(to, context)]
   const sides = SIDES_IN_ORDER.filter(
@@ -78,7 +78,7 @@ const isFullyKnown = ({ object, incomplete, hostNetwork, namespace }: Workload, 
   !incomplete && !hostNetwork && isFinalObject(object) && !mayBeInGap(cluster, DECIDING_KINDS, namespace)
 
 /** Finds the NetworkPolicies that isolate a workload; undefined if there are none, or if unknown ones have a say. */
-export function findIsolation(workload: Workload, side: TrafficSide, context: PolicyContext): Denial | undefined {
+export function findIsolation(workload: Workload, side: TrafficSide, context: PolicyContext): BlockingSide | undefined {
   const isolating = policiesIsolatingWorkload(workload, directionOfSide(side), context) ?? []
   const isInNamespace = ({ namespace }: IndexedPolicy) => namespace === workload.namespace
   // The evaluator does not see the rules of a policy without a namespace, which may be applied to that of the pods.
@@ -95,7 +95,7 @@ const bySpecificity = (side: TrafficSide) => (a: IndexedPolicy, b: IndexedPolicy
   a.title.localeCompare(b.title, 'en')
 
 /** Returns where the blamed policy lacks a rule. */
-export function missingRulePlace({ side, blamed }: Denial): Place {
+export function missingRulePlace({ side, blamed }: BlockingSide): Place {
   const direction = directionOfSide(side)
   if (hasDirectionSection(blamed, direction)) return atKey(sectionPath(blamed.policy, direction))
   return directionPlace(blamed.policy, direction)

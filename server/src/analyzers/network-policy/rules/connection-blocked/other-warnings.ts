@@ -6,11 +6,11 @@ import { diagnosePeer } from '../../diagnosis/peer.ts'
 import { diagnosePolicySelector } from '../../diagnosis/policy-selector.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { type Denial, toCautiousEndpoint, type WantedConnection } from './denials.ts'
+import { type BlockingSide, toCautiousEndpoint, type WantedConnection } from './denials.ts'
 
 /** Whether another rule already warns about the mistake that makes the policies of one end deny a connection. */
 export function isExplainedByOtherWarning(
-  { policies, side }: Denial,
+  { policies, side }: BlockingSide,
   { from, to, port }: WantedConnection,
   context: PolicyContext,
 ): boolean {
@@ -30,7 +30,7 @@ export function isExplainedByOtherWarning(
 /** Whether netpol/selects-no-pods warns that a peer has the name of this CronJob in job-name. */
 function missesCronJob(
   { policy, object }: IndexedPolicy,
-  side: Denial['side'],
+  side: BlockingSide['side'],
   workload: Workload,
   context: PolicyContext,
 ): boolean {

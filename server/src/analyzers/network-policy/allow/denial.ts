@@ -2,7 +2,7 @@
 
 import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import type { Obstacle, ObstacleSide } from '../../candidate-edit.ts'
+import type { Denial, DeniedSide } from '../../candidate-edit.ts'
 import type { ExplainContext } from '../../context.ts'
 import { SIDES } from '../evaluate/selection.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
@@ -24,33 +24,33 @@ import type { DenyingSide } from './sides.ts'
 import { ENDS, findDenyingSides } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
-export function findConnectionObstacle(
+export function findConnectionDenial(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
   requests: readonly Request[],
-): Obstacle | undefined {
+): Denial | undefined {
   const { cluster } = context
   const evaluator = createEvaluatorForObjects(objects, context)
   const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context))
   for (const needed of listNeededConnections(requests, cluster, places)) {
     // The answer to the request already corrects a misspelled name, which must not open a whole namespace.
     if (findUnknownEnds(needed.request, needed, cluster).some(({ isMistake }) => isMistake)) continue
-    const obstacle = findObstacle(needed, { evaluator, cluster })
-    if (obstacle)
+    const denial = findDenial(needed, { evaluator, cluster })
+    if (denial)
       return {
         key: JSON.stringify(needed.request),
         requests: [needed.request],
-        sides: findDenyingSides(needed, evaluator).map(toObstacleSide),
-        ...obstacle,
+        sides: findDenyingSides(needed, evaluator).map(toDeniedSide),
+        ...denial,
       }
   }
   return undefined
 }
 
-function findObstacle(
+function findDenial(
   needed: NeededConnection,
   context: EditContext,
-): Pick<Obstacle, 'candidateEdits' | 'reason'> | undefined {
+): Pick<Denial, 'candidateEdits' | 'reason'> | undefined {
   const { evaluator } = context
   const sides = findDenyingSides(needed, evaluator)
   const refusal = describeDenyingRule(sides, ['Admin', 'NetworkPolicy']) ?? whySelectedEndIsUnknown(needed, evaluator)
@@ -79,7 +79,7 @@ function findObstacle(
   }
 }
 
-const toObstacleSide = ({ side, selectedEnd, peer }: DenyingSide): ObstacleSide => ({
+const toDeniedSide = ({ side, selectedEnd, peer }: DenyingSide): DeniedSide => ({
   side,
   selectedEnd: selectedEnd.workload?.object,
   peer:

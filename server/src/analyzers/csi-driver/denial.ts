@@ -1,7 +1,7 @@
 /** The edit after which the kubelet accepts the mode of a volume. */
 import type { Request } from '../../api/request.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { CandidateEdit, Obstacle } from '../candidate-edit.ts'
+import type { CandidateEdit, Denial } from '../candidate-edit.ts'
 import type { ExplainContext } from '../context.ts'
 import { addLifecycleMode } from './advice-parts.ts'
 import { driversByName, readDriverWithDefaults } from './driver-of.ts'
@@ -9,11 +9,11 @@ import { isVolumeFullySpecified, mountFactsOfRequest } from './explain/given.ts'
 import { checkVolumeLifecycle } from './explain/lifecycle.ts'
 import { resolveMount } from './explain/resolve.ts'
 
-export function findMountObstacle(
+export function findMountDenial(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
   requests: readonly Request[],
-): Obstacle | undefined {
+): Denial | undefined {
   for (const request of requests.filter(anyRequest => 'volume' in anyRequest)) {
     const facts = isVolumeFullySpecified(request)
       ? mountFactsOfRequest(request, context.version, context.gates)

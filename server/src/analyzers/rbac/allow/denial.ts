@@ -9,7 +9,7 @@ import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
-import { type CandidateEdit, type Obstacle, zipAlternatives } from '../../candidate-edit.ts'
+import { type CandidateEdit, type Denial, zipAlternatives } from '../../candidate-edit.ts'
 import type { ExplainContext } from '../../context.ts'
 import { formatPermissions, formatSubjectName } from '../../granted-rule.ts'
 import { formatUnknownNames, listNameMistakeReasons } from '../../unknown-names.ts'
@@ -41,11 +41,11 @@ import { buildSubjectCandidateEdits } from './wrong-subject.ts'
 
 const NO_USER = 'It names no user. Add one with --as'
 
-export function findPermissionObstacle(
+export function findPermissionDenial(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
   requests: readonly Request[],
-): Obstacle | undefined {
+): Denial | undefined {
   const index = indexUnguardedRbac(objects, context)
   const apiRequests = requests.filter((request): request is ApiRequest => 'verb' in request)
   const rejected = apiRequests.find(({ rejection }) => rejection !== undefined)
@@ -62,14 +62,14 @@ export function findPermissionObstacle(
   const [first] = allNeeds
   if (!first) {
     const [bucket] = findMissingBuckets(apiRequests, objects, index, context)
-    return bucket && bucketObstacle(bucket, index, context)
+    return bucket && bucketDenial(bucket, index, context)
   }
   const { user, namespace } = first.permission
   const needs = allNeeds.filter(({ permission }) => permission.user === user && permission.namespace === namespace)
-  const obstacle = { key: `${user} ${namespace}`, requests: needs.map(({ request }) => request), candidateEdits: [] }
-  if (user === undefined || user === DEFAULT_USER) return { ...obstacle, reason: NO_USER }
+  const denial = { key: `${user} ${namespace}`, requests: needs.map(({ request }) => request), candidateEdits: [] }
+  if (user === undefined || user === DEFAULT_USER) return { ...denial, reason: NO_USER }
   const unknown = findUnknownAccount(user, index, context.cluster)
-  if (listNameMistakeReasons(unknown).length > 0) return { ...obstacle, reason: formatUnknownNames(unknown) }
+  if (listNameMistakeReasons(unknown).length > 0) return { ...denial, reason: formatUnknownNames(unknown) }
 
   const grantee = { user, groups: first.permission.groups, namespace, index }
   const grant = createGrant(grantee, context)
@@ -89,7 +89,7 @@ export function findPermissionObstacle(
     ...candidateEditsForRequests(needs, grantee, grant),
   ].map(candidateEdit => ({ advice, ...candidateEdit }))
   return {
-    ...obstacle,
+    ...denial,
     candidateEdits,
     isPromising: text => needs.some(({ permission }) => mayGrant(text, permission)),
   }
@@ -238,14 +238,14 @@ const hasWildcard = ({ resourceNames, ...lists }: GrantedRule): boolean =>
   Object.values(lists).some(items => items.some(item => item.includes('*')))
 
 /** The webhook reads the annotations of all roles that are bound to the user by name. */
-function bucketObstacle(
+function bucketDenial(
   { request, write, rule }: ReturnType<typeof findMissingBuckets>[number],
   index: RbacIndex,
   context: ExplainContext,
-): Obstacle {
+): Denial {
   const { user, namespace, resource, bucket } = write
-  const obstacle = { key: `${user} ${namespace} ${resource} ${bucket}`, requests: [request], candidateEdits: [] }
-  if (user === DEFAULT_USER) return { ...obstacle, reason: NO_USER }
+  const denial = { key: `${user} ${namespace} ${resource} ${bucket}`, requests: [request], candidateEdits: [] }
+  if (user === DEFAULT_USER) return { ...denial, reason: NO_USER }
   const grantee = { user, groups: [], namespace, index }
   const what = `bucket ${bucket} of ${resource}`
   const inRoles = findExactRoles(grantee).map(role => ({
@@ -255,5 +255,5 @@ function bucketObstacle(
   const inNewRole = buildNewRoleCandidateEdit([rule], what, grantee, context, {
     annotations: buildBucketAnnotation(write),
   })
-  return { ...obstacle, candidateEdits: [...inRoles, inNewRole] }
+  return { ...denial, candidateEdits: [...inRoles, inNewRole] }
 }

@@ -1,9 +1,9 @@
-/** Verifies the proposed edits for one obstacle. Each verification compares whole targets, so hopeless ones are skipped. */
+/** Verifies the proposed edits for one denial. Each verification compares whole targets, so hopeless ones are skipped. */
 
 import type { Task } from '../../base/task.ts'
 import {
   comparePreferences,
-  type Denial,
+  type DenialContext,
   hasOnlyNewObjects,
   type Proposal,
   proposeObjectEdits,
@@ -17,15 +17,15 @@ import { findUnstatedEffects, type Search, type VerifiedEdit, verifyEdit } from 
 type EditsByTitle = Map<string, VerifiedEdit>
 
 interface Removal {
-  denial: Denial
-  /** The edit for the obstacles before this one. */
+  context: DenialContext
+  /** The edit for the denials before this one. */
   earlier: VerifiedEdit
   search: Search
 }
 
-/** The edits without the obstacle, the best first. After an earlier edit, only the best one is needed. */
-export function* removeObstacle(denial: Denial, earlier: VerifiedEdit, search: Search): Task<VerifiedEdit[]> {
-  const removal = { denial, earlier, search }
+/** The edits without the denial, the best first. After an earlier edit, only the best one is needed. */
+export function* removeDenial(context: DenialContext, earlier: VerifiedEdit, search: Search): Task<VerifiedEdit[]> {
+  const removal = { context, earlier, search }
   const ofObjects = yield* verifyObjectEdits(removal)
   const ofValues = yield* verifyValuesEdits(removal, ofObjects)
   const edits = [...ofValues, ...ofObjects.values()].sort(compareEdits)
@@ -37,9 +37,9 @@ const hasBetterKind = (proposal: Pick<Proposal, 'preference'>, edits: readonly V
   edits.some(edit => edit.preference !== 'correction' && comparePreferences(edit, proposal) < 0)
 
 function* verifyObjectEdits(removal: Removal): Task<EditsByTitle> {
-  const { denial, earlier, search } = removal
+  const { context, earlier, search } = removal
   const byTitle: EditsByTitle = new Map()
-  for (const proposal of proposeObjectEdits(denial, earlier, search.options.exact ?? false)) {
+  for (const proposal of proposeObjectEdits(context, earlier, search.options.exact ?? false)) {
     const verified = [...byTitle.values()]
     if (earlier !== search.start && verified.some(edit => isUnbeatable(edit, earlier))) break
     if (proposal.preference === 'new object' && hasBetterKind(proposal, verified)) continue
@@ -51,7 +51,7 @@ function* verifyObjectEdits(removal: Removal): Task<EditsByTitle> {
 
 /** The best edit with the title of a proposal. Only what can come first is tried in further places. */
 function* verifyPlaces(proposal: Proposal, byTitle: EditsByTitle, removal: Removal): Task<VerifiedEdit | undefined> {
-  const { denial, earlier, search } = removal
+  const { context, earlier, search } = removal
   const fits = ({ misfits }: VerifiedEdit) => misfits === earlier.misfits
   const rivals = [...byTitle.values()].filter(edit => edit.preference !== 'correction' && fits(edit))
   const hasExactRival = proposal.preference === 'unusual' && rivals.some(edit => isExact(edit, earlier))
@@ -62,7 +62,7 @@ function* verifyPlaces(proposal: Proposal, byTitle: EditsByTitle, removal: Remov
     if (best && fits(best) && isGoodEnough(best)) break
     // Objects are only printed if no file is a good place for them.
     if (proposed.printed !== earlier.printed && ((best && fits(best)) || hasExactRival)) break
-    const verified = yield* verifyEdit(proposed, denial, search)
+    const verified = yield* verifyEdit(proposed, context, search)
     if (verified && (!best || compareEdits(verified, best) < 0)) best = verified
   }
   return best
@@ -78,15 +78,15 @@ const isUnbeatable = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
 
 /** An edit of values that opens too much is still offered, but loses its preference. */
 function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<VerifiedEdit[]> {
-  const { denial, earlier, search } = removal
+  const { context, earlier, search } = removal
   const byTitle: EditsByTitle = new Map()
-  for (const proposal of yield* proposeValuesEdits(denial, earlier, search.options.exact ?? false, search.omissions)) {
+  for (const proposal of yield* proposeValuesEdits(context, earlier, search.options.exact ?? false, search.omissions)) {
     if (earlier !== search.start && [...byTitle.values()].some(edit => isUnbeatable(edit, earlier))) break
     const verified = yield* verifyPlaces(proposal, byTitle, removal)
     if (!verified) continue
-    const isTooWide = opensTooMuch(verified, proposal, ofObjects, denial)
+    const isTooWide = opensTooMuch(verified, proposal, ofObjects, context)
     const preference = isTooWide ? 'unusual' : verified.preference
-    const misfits = verified.misfits + Number(belongsInTemplate(proposal, ofObjects, denial))
+    const misfits = verified.misfits + Number(belongsInTemplate(proposal, ofObjects, context))
     byTitle.set(proposal.candidateEdit.title, { ...verified, preference, misfits })
   }
   return [...byTitle.values()]
@@ -99,10 +99,10 @@ function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<Ver
 function belongsInTemplate(
   proposal: Proposal & ValuesCandidateEdit,
   ofObjects: EditsByTitle,
-  { obstacle }: Denial,
+  { denial }: DenialContext,
 ): boolean {
   const { preference, ofObject, isPeerList } = proposal
-  if (!obstacle.sides || preference !== 'list for users' || isPeerList) return false
+  if (!denial.sides || preference !== 'list for users' || isPeerList) return false
   return ofObject !== undefined && ofObjects.has(ofObject.title)
 }
 
@@ -114,9 +114,9 @@ function opensTooMuch(
   edit: VerifiedEdit,
   { ofObject }: ValuesCandidateEdit,
   ofObjects: EditsByTitle,
-  denial: Denial,
+  context: DenialContext,
 ): boolean {
-  const { requests } = denial.obstacle
+  const { requests } = context.denial
   if (ofObject) {
     const sameEdit = ofObjects.get(ofObject.title)
     return sameEdit ? opensMoreThan(edit, sameEdit, requests) : countOpenings(findUnstatedEffects(edit)) > 0
