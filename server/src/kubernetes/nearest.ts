@@ -14,7 +14,7 @@ export function findNearestBy<T>(
   const written = word.toLowerCase()
   const letters = lettersOf(written)
   let best: T | undefined
-  let least = slips(written.length) + 1
+  let least = maxTypos(written.length) + 1
   for (const candidate of candidates) {
     const name = nameOf(candidate)
     if (Math.abs(name.length - written.length) >= least) continue
@@ -51,7 +51,7 @@ export function findUnshortened<T>(
 const LEAST_SHARED = 5
 
 /** How many typos a word of this length can have. */
-const slips = (length: number): number => (length < 2 ? 0 : length < 6 ? 1 : length < 9 ? 2 : 3)
+const maxTypos = (length: number): number => (length < 2 ? 0 : length < 6 ? 1 : length < 9 ? 2 : 3)
 
 /** The letters of a text as bits; some share one. */
 function lettersOf(text: string): number {

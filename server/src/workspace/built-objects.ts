@@ -129,7 +129,7 @@ interface TargetClusters {
 
 /**
  * For a target, finds the clusters in which its objects are checked: the target alone, together with the others
- * that can share its cluster (its companions), and together with the charts as well. Rules that report something as
+ * that can share its cluster (its siblings), and together with the charts as well. Rules that report something as
  * missing need the wider ones.
  */
 function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClusters {
@@ -138,33 +138,31 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
   const readCluster = createClusterCache(snapshot, built, layout)
   const entryPoints = built.filter(isEntryPoint).filter(isEnabled)
   const groupSets = groups.map(group => new Set(group))
-  // Thousands of folders can be in the same groups, so their companions are only collected once.
-  const findCompanions = memoize((groupIndexes: string) => {
+  // Thousands of folders can be in the same groups, so their siblings are only collected once.
+  const findSiblings = memoize((groupIndexes: string) => {
     const members = new Set((JSON.parse(groupIndexes) as number[]).flatMap(index => groups[index] ?? []))
-    const companions = built.filter(target => members.has(target))
-    const plain = companions.filter(({ source }) => source === 'files')
-    return { companions, shared: once(() => readCluster(companions)), plain: once(() => readCluster(plain)) }
+    const siblings = built.filter(target => members.has(target))
+    const plain = siblings.filter(({ source }) => source === 'files')
+    return { siblings, shared: once(() => readCluster(siblings)), plain: once(() => readCluster(plain)) }
   })
-  function* listWidest(target: Target, companions: readonly Target[], releaseOptions: ReleaseOptions) {
+  function* listWidest(target: Target, siblings: readonly Target[], releaseOptions: ReleaseOptions) {
     // An entry point has its charts. What none reaches can still be applied to any of their clusters.
-    if (entryPoints.includes(target)) return companions
-    if (entryPoints.length > 0) return [...entryPoints, ...companions]
+    if (entryPoints.includes(target)) return siblings
+    if (entryPoints.length > 0) return [...entryPoints, ...siblings]
     if (isChart(target)) return [...built, target]
     const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, releaseOptions))).flat()
-    return [...releases.map(release => release.target), ...companions]
+    return [...releases.map(release => release.target), ...siblings]
   }
   return memoize((target: Target): TargetClusters => {
     const indexes = groupSets.flatMap((group, index) => (group.has(target) ? index : []))
     const alone = once(() => readCluster([target]))
-    const { companions, shared, plain } =
-      indexes.length > 0
-        ? findCompanions(JSON.stringify(indexes))
-        : { companions: [target], shared: alone, plain: alone }
+    const { siblings, shared, plain } =
+      indexes.length > 0 ? findSiblings(JSON.stringify(indexes)) : { siblings: [target], shared: alone, plain: alone }
     return {
       targetCluster: memoize(enabled => (target.source === 'files' ? plain() : readCluster([target], enabled))),
       shared,
       *withCharts(releaseOptions) {
-        return readCluster(yield* listWidest(target, companions, releaseOptions), true, true)
+        return readCluster(yield* listWidest(target, siblings, releaseOptions), true, true)
       },
     }
   })

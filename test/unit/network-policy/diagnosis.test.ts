@@ -152,12 +152,12 @@ describe('A port that the pods do not have', () => {
   })
 
   test('is no mistake if the workload mentions it, or the namespace has a gap', () => {
-    const slip = allowing(rule('pilot', 7141))
-    assert.deepEqual(warningsOf(deployment('ledger', 'app: ledger', ', args: ["--admin=:7141"]'), ...OTHERS, slip), [])
+    const typo = allowing(rule('pilot', 7141))
+    assert.deepEqual(warningsOf(deployment('ledger', 'app: ledger', ', args: ["--admin=:7141"]'), ...OTHERS, typo), [])
     const settings = object('v1', 'ConfigMap', 'settings', 'data: {ADMIN: "7141"}', 'namespace: shop')
     const reading = deployment('ledger', 'app: ledger', ', envFrom: [{configMapRef: {name: settings}}]')
-    assert.deepEqual(warningsOf(reading, settings, ...OTHERS, slip), [])
-    assert.deepEqual(warnings(slip, helmRelease('other', 'shop', 'other')), [])
+    assert.deepEqual(warningsOf(reading, settings, ...OTHERS, typo), [])
+    assert.deepEqual(warnings(typo, helmRelease('other', 'shop', 'other')), [])
   })
 })
 

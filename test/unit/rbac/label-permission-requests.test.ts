@@ -141,9 +141,9 @@ test('the trace leads to binding, role, entry and value, each at its place', () 
 })
 
 test('a role whose key was meant for the resource is a near miss', () => {
-  const slip = { ...roles, text: roles.text.replace('mwan3*', 'Mwan3Rule') }
+  const typo = { ...roles, text: roles.text.replace('mwan3*', 'Mwan3Rule') }
   const [answer] = explain(
-    [slip, object('web', 'app-intent')],
+    [typo, object('web', 'app-intent')],
     'patch mwan3rules.batch.sdewan.akraino.org web -n edge --as alice',
   )
   const binding = answer?.trace.find(({ label }) => label === 'Webhook')?.steps?.[0]

@@ -26,7 +26,7 @@ export function createDriverRuleContext(
   analysis: Analysis,
   context: CheckContext,
 ): DriverRuleContext {
-  const driver = { ...analysis.model, incomplete: analysis.model.incomplete || analysis.verdicts.some(isSlip) }
+  const driver = { ...analysis.model, incomplete: analysis.model.incomplete || analysis.verdicts.some(isTypo) }
   return {
     object,
     driver,
@@ -44,5 +44,5 @@ export function createDriverRuleContext(
 }
 
 /** An unknown key may be a misspelled field, so that any unset field may in fact be set. */
-const isSlip = ({ type, path }: ApiServerVerdict): boolean =>
+const isTypo = ({ type, path }: ApiServerVerdict): boolean =>
   type === 'UnknownField' && !(path.startsWith('spec.') && Object.hasOwn(specFields, path.slice('spec.'.length)))

@@ -15,7 +15,7 @@ import type { Evaluator } from './evaluate/evaluator.ts'
 import type { IndexedPolicy, PolicyIndex } from './evaluate/policies.ts'
 import { reasonsAtPort } from './evaluate/port-set.ts'
 import { findUnevaluatedPolicy, type SelectedPolicy, selectPolicies, sideOfDirection } from './evaluate/selection.ts'
-import { STRANGERS } from './lint/sample-ends.ts'
+import { UNMATCHED_PEERS } from './lint/sample-ends.ts'
 import type { PodLookup } from './lookup.ts'
 import { createPodLookup } from './lookup.ts'
 import type { NetworkPolicy } from './model.ts'
@@ -162,7 +162,7 @@ export function isRestrictedByOtherKind(pod: PodEndpoint, direction: Direction, 
   const isDenied = (peer: Endpoint) =>
     decidePodTraffic(pod, direction, peer, context).mayDeny.some(({ reasons }) => hasReasonOfOtherKind(reasons, 'Deny'))
   return selectPoliciesOfOtherKinds(pod, direction, context).some(
-    selected => selected.isolates || Object.values(STRANGERS).some(isDenied),
+    selected => selected.isolates || Object.values(UNMATCHED_PEERS).some(isDenied),
   )
 }
 

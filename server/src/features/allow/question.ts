@@ -222,7 +222,7 @@ function rankCopies(copies: readonly Copy[]): Copy[] {
     const path = parseVersionedPath(name)
     return (
       path !== undefined &&
-      versions.some(rival => rival.literals[0] === path.literals[0] && isOlderVersion(path, rival))
+      versions.some(alternative => alternative.literals[0] === path.literals[0] && isOlderVersion(path, alternative))
     )
   }
   return distinctBy(copies, ({ name }) => name).sort(

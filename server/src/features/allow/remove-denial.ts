@@ -53,15 +53,15 @@ function* verifyObjectEdits(removal: Removal): Task<EditsByTitle> {
 function* verifyPlaces(proposal: Proposal, byTitle: EditsByTitle, removal: Removal): Task<VerifiedEdit | undefined> {
   const { context, earlier, search } = removal
   const fits = ({ misfits }: VerifiedEdit) => misfits === earlier.misfits
-  const rivals = [...byTitle.values()].filter(edit => edit.preference !== 'correction' && fits(edit))
-  const hasExactRival = proposal.preference === 'unusual' && rivals.some(edit => isExact(edit, earlier))
+  const alternatives = [...byTitle.values()].filter(edit => edit.preference !== 'correction' && fits(edit))
+  const hasExactAlternative = proposal.preference === 'unusual' && alternatives.some(edit => isExact(edit, earlier))
   const isGoodEnough = (edit: VerifiedEdit) =>
-    hasBetterKind(proposal, rivals) || edit.preference === 'object at fault' || isExact(edit, earlier)
+    hasBetterKind(proposal, alternatives) || edit.preference === 'object at fault' || isExact(edit, earlier)
   let best = byTitle.get(proposal.candidateEdit.title)
   for (const proposed of proposal.edits()) {
     if (best && fits(best) && isGoodEnough(best)) break
     // Objects are only printed if no file is a good place for them.
-    if (proposed.printed !== earlier.printed && ((best && fits(best)) || hasExactRival)) break
+    if (proposed.printed !== earlier.printed && ((best && fits(best)) || hasExactAlternative)) break
     const verified = yield* verifyEdit(proposed, context, search)
     if (verified && (!best || compareEdits(verified, best) < 0)) best = verified
   }

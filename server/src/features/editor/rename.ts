@@ -117,11 +117,11 @@ export function renameEdits(
 ): Pick<ProposedFix, 'edits'> | { problem: string } {
   const isValid = object.kind === 'ServiceAccount' ? isDns1123Subdomain(name) : /^(?!\.\.?$)[^/%\s]+$/.test(name)
   if (!isValid) return { problem: `"${name}" is not a valid name for a ${object.kind}.` }
-  const isRival = (otherObject: KubernetesObject) =>
+  const isAlternative = (otherObject: KubernetesObject) =>
     otherObject !== object &&
     otherObject.kind === object.kind &&
     readObjectName(otherObject).namespace === readObjectName(object).namespace
-  if (objects.some(otherObject => isRival(otherObject) && readObjectName(otherObject).name === name))
+  if (objects.some(otherObject => isAlternative(otherObject) && readObjectName(otherObject).name === name))
     return { problem: `There already is a ${object.kind} "${name}".` }
   const fixes = places.flatMap(({ object, at }) =>
     toFix(placed(object), { title: '', changes: [{ op: 'set', path: at.path, value: name }] }),

@@ -64,7 +64,9 @@ function withWholePackages(
   effective: readonly LocatedMarker[],
 ): GeneratedRole {
   const packageOf = ({ file, marker }: LocatedMarker) => JSON.stringify([resolvePath(file.uri, '..'), marker.role])
-  const shared = new Set(roles.flatMap(rival => (rival === generated ? [] : rival.markers.map(packageOf))))
+  const shared = new Set(
+    roles.flatMap(alternative => (alternative === generated ? [] : alternative.markers.map(packageOf))),
+  )
   const packages = new Set(generated.markers.map(packageOf).filter(name => !shared.has(name)))
   const markers = effective.filter(located => generated.markers.includes(located) || packages.has(packageOf(located)))
   return { ...generated, markers }

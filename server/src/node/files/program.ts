@@ -8,10 +8,10 @@ export const programFolders = (): string[] =>
 /** The path of a program. With it, Windows does not search the current folder first. */
 export function findProgram(name: string, folders: readonly string[]): string | undefined {
   const file = process.platform === 'win32' ? `${name}.exe` : name
-  return folders.map(folder => join(folder, file)).find(isProgram)
+  return folders.map(folder => join(folder, file)).find(isAccountOrPods)
 }
 
-function isProgram(path: string): boolean {
+function isAccountOrPods(path: string): boolean {
   try {
     accessSync(path, constants.X_OK)
     return statSync(path).isFile()

@@ -8,7 +8,7 @@ import { listInputPaths, type Project } from '../project.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { isEnabled, isEntryPoint, type Target } from '../target.ts'
 import { type DeclaredParticipant, findMatches, listDeclaredParticipants } from './participants.ts'
-import { isProgram, type Query } from './query.ts'
+import { isAccountOrPods, type Query } from './query.ts'
 
 /**
  * Lists an included kustomization if it defines the query's service account or workload in the query's namespace, and no
@@ -20,7 +20,7 @@ export function* withIncludedKustomizations(
   { participants }: Query,
 ): Task<readonly Target[]> {
   let listed = built
-  for (const participant of participants.filter(participant => isProgram(participant) && participant.namespace)) {
+  for (const participant of participants.filter(participant => isAccountOrPods(participant) && participant.namespace)) {
     const uncovered = yield* findHiddenKustomizations(snapshot, listed, participant)
     const isReplaced = (target: Target) => uncovered.some(inner => includes(target, inner))
     if (uncovered.length > 0) listed = [...listed.filter(target => !isReplaced(target)), ...uncovered]

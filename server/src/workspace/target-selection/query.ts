@@ -29,11 +29,11 @@ export interface Query {
 export const isAboutEverything = ({ analyzer, participants, request }: Query): boolean =>
   analyzer === 'csi-driver' ||
   !participants.some(
-    participant => isProgram(participant) && (request !== undefined || isNamedParticipant(participant)),
+    participant => isAccountOrPods(participant) && (request !== undefined || isNamedParticipant(participant)),
   )
 
 /** A service account or pods. Their names and namespaces come from manifests, unlike those of people. */
-export const isProgram = ({ type }: Participant): boolean => type === 'account' || type === 'pods'
+export const isAccountOrPods = ({ type }: Participant): boolean => type === 'account' || type === 'pods'
 
 export const hasAnyParticipant = (target: Target, { participants }: Query): boolean =>
   participants.some(participant => hasParticipant(target, participant))
@@ -64,7 +64,7 @@ export function isSelectedByLabels(participant: Participant, chart: ChartTarget)
 /** Whether a gap, such as a remote chart, installs into the namespace of an account or an end. */
 export function mayHaveParticipant({ gaps }: Target, participant: Participant): boolean {
   const { type, namespace } = participant
-  if (!isProgram(participant) || namespace === undefined) return false
+  if (!isAccountOrPods(participant) || namespace === undefined) return false
   const kinds =
     type === 'account' ? ['ServiceAccount'] : ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob']
   // A gap that can be anywhere says nothing about where it installs.

@@ -18,7 +18,7 @@ import { readObjectName } from '../kustomize/resource.ts'
 import { listPolicyKinds } from './contents.ts'
 import { findMatchesInAnyNamespace, listDeclaredParticipants, listPossibleNames } from './participants.ts'
 import { listNetworkPolicies } from './policies.ts'
-import { hasParticipant, isProgram, isSelectedByLabels } from './query.ts'
+import { hasParticipant, isAccountOrPods, isSelectedByLabels } from './query.ts'
 
 /** A release name that shows where templates put theirs. It is short, because they cut names at 63 characters. */
 const PROBE = 'zq0x'
@@ -28,7 +28,7 @@ const countParticipants = (release: ChartTarget, participants: readonly Particip
 
 /** Users and groups are named by people, and not after a release. */
 export const canBeNamedAfterRelease = (participant: Participant): boolean =>
-  isNamedParticipant(participant) && isProgram(participant)
+  isNamedParticipant(participant) && isAccountOrPods(participant)
 
 /**
  * One release of each chart. Many templates name something just like their release, so a name is only made up for a
@@ -137,7 +137,7 @@ function* searchToggles(chart: InstallableChart, participants: readonly Particip
 }
 
 const isNamedLikeComponent = (participant: Participant, { chart }: InstallableChart): boolean =>
-  isProgram(participant) && participant.name?.includes(`${chart.name}-`) === true
+  isAccountOrPods(participant) && participant.name?.includes(`${chart.name}-`) === true
 
 /** The charts whose values may switch a missing participant on, although `chooseRelease` has found none that do. */
 export function* listChartsWithCutSearch(
@@ -268,11 +268,11 @@ export function* deployForParticipants(
   if (releaseOptions.namespace !== undefined) return yield* chart.deploy(releaseOptions)
   const isPerson = participants.some(({ type }) => type === 'user')
   const namespace = participants.find(
-    participant => participant.namespace && (isProgram(participant) || isPerson),
+    participant => participant.namespace && (isAccountOrPods(participant) || isPerson),
   )?.namespace
   const release = yield* chart.deploy({ ...releaseOptions, namespace })
   const inChart = participants
-    .filter(isProgram)
+    .filter(isAccountOrPods)
     .filter(
       participant =>
         findMatchesInAnyNamespace(participant, release).length > 0 || isSelectedByLabels(participant, release),

@@ -17,7 +17,7 @@ import {
   hasAnyParticipant,
   hasParticipant,
   isAboutEverything,
-  isProgram,
+  isAccountOrPods,
   mayHaveParticipant,
   type Query,
 } from './query.ts'
@@ -121,7 +121,7 @@ function createReleaseTest(query: Query, isRead: ReadTest): (release: Target) =>
  * one, the chart is installed there. In "default", its copy of the workload would escape the policies of those files.
  */
 function withKnownNamespace(participant: Participant, built: readonly Target[]): Participant {
-  if (participant.namespace !== undefined || participant.name === undefined || !isProgram(participant))
+  if (participant.namespace !== undefined || participant.name === undefined || !isAccountOrPods(participant))
     return participant
   const matches = built.flatMap(target => findMatches(participant, target))
   const [namespace, ...further] = new Set(matches.map(match => match.namespace).filter(name => name !== ''))
@@ -156,7 +156,7 @@ function needsAllCharts(query: Query, targets: readonly Target[], { needed, isNa
 function mentionsParticipant(chart: InstallableChart, participants: readonly Participant[]): boolean {
   return participants.some(participant => {
     const { name = '', labels = {} } = participant
-    if (!isProgram(participant)) return name !== '' && hasText(chart, name)
+    if (!isAccountOrPods(participant)) return name !== '' && hasText(chart, name)
     const isWritten = name !== '' && hasText(chart, `ame: ${name}\n`)
     return isWritten || [name, ...Object.values(labels)].some(text => text.includes(chart.chart.name))
   })

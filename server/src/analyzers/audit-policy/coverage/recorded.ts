@@ -67,7 +67,7 @@ export function findDroppedInScopes(policy: AuditPolicy, version: Minor) {
     // Most earlier rules are for other senders or namespaces, so they are not compared with each request.
     const [sample] = matching
     const namespaces = new Set(matching.map(({ request }) => request.request.namespace))
-    const rivals = policy.rules.filter(
+    const alternatives = policy.rules.filter(
       earlierRule =>
         sample !== undefined &&
         earlierRule.index < rule.index &&
@@ -75,7 +75,7 @@ export function findDroppedInScopes(policy: AuditPolicy, version: Minor) {
         (earlierRule.namespaces.length === 0 || earlierRule.namespaces.some(name => namespaces.has(name))),
     )
     const dropped = matching.filter(
-      ({ request }) => !rivals.some(rival => auditRuleMatches(rival, request.request, version)),
+      ({ request }) => !alternatives.some(alternative => auditRuleMatches(alternative, request.request, version)),
     )
     return { ...scope, dropped: dropped.map((scopeRequest): RecordedOperation => ({ ...scopeRequest, outcome })) }
   })

@@ -30,12 +30,12 @@ export function withoutTypo(selector: LabelSelector, { written, meant }: LabelTy
  * Whether a typo is one edit in a word without digits. Words that differ more are usually different names, such as
  * "docker" and "worker".
  */
-export function isSingleSlip({ written, meant }: LabelTypo): boolean {
+export function isSingleTypo({ written, meant }: LabelTypo): boolean {
   const part = written[0] === meant[0] ? 1 : 0
   return !/\d/.test(written[part]) && editDistance(written[part], meant[part], 1) !== undefined
 }
 
-/** A typo in one key or value, while one of the sets meets all other conditions. A single slip wins over other typos. */
+/** A typo in one key or value, while one of the sets meets all other conditions. A single typo wins over other typos. */
 export function findLabelTypo(selector: LabelSelector, candidates: Iterable<Labels>): LabelTypo | undefined {
   let firstTypo: LabelTypo | undefined
   for (const labels of candidates) {
@@ -44,7 +44,7 @@ export function findLabelTypo(selector: LabelSelector, candidates: Iterable<Labe
       if (labels.get(key) === value || !othersHold(selector, key, labels)) continue
       const meant = findSimilarLabel(written, labels)
       const typo = meant && { at: [...selector.path, 'matchLabels', key], written, meant }
-      if (typo && isSingleSlip(typo)) return typo
+      if (typo && isSingleTypo(typo)) return typo
       firstTypo ??= typo
     }
   }

@@ -6,7 +6,7 @@ import type { Workload } from '../../../cluster/workload.ts'
 import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
 import { isExclusion } from '../lint/covers.ts'
 import type { ClusterContext } from '../pod-policies.ts'
-import { findLabelTypo, isSingleSlip, type LabelTypo } from './label-typo.ts'
+import { findLabelTypo, isSingleTypo, type LabelTypo } from './label-typo.ts'
 
 export type PodSelectorMistake =
   /** It has the labels in this workload's own metadata, which its pods do not have. */
@@ -48,7 +48,7 @@ export function diagnosePodSelector(
   // A gap can have pods with similar labels, but hardly pods with the labels of another workload.
   if (inhabited.some(name => mayBeInGap(cluster, WORKLOAD_KINDS, name))) return undefined
   const typo = findLabelTypo(selector, listPodLabels(inhabited, context))
-  return typo && { type: 'pod-typo', typo, isCertain: isSingleSlip(typo) }
+  return typo && { type: 'pod-typo', typo, isCertain: isSingleTypo(typo) }
 }
 
 /** Finds a job-name label whose value is the name of a CronJob, and that no Job or pod template has. */

@@ -10,7 +10,7 @@ import { verdictAtPort } from '../evaluate/decision.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { opensPort } from '../evaluate/ports.ts'
 import { targetPortNumber } from '../lint/route-targets.ts'
-import { boundsOfIpBlock, createOpenSamplePod, STRANGERS, sampleAddressEndpoint } from '../lint/sample-ends.ts'
+import { boundsOfIpBlock, createOpenSamplePod, sampleAddressEndpoint, UNMATCHED_PEERS } from '../lint/sample-ends.ts'
 import type { NetworkPolicyRule, Peer, PolicyPort } from '../model.ts'
 import {
   decidePodTraffic,
@@ -32,9 +32,9 @@ export interface ExposedPort {
 export interface PortMistake {
   /**
    * service: it is the port of the Service, and not of its pods. spare: the same, but the rule also has that of the pods.
-   * slip: it is one edit from the port of the pods. closed: no rule allows any port that the pods expose.
+   * typo: it is one edit from the port of the pods. closed: no rule allows any port that the pods expose.
    */
-  type: 'service' | 'spare' | 'slip' | 'closed'
+  type: 'service' | 'spare' | 'typo' | 'closed'
   port: PolicyPort
   meant: ExposedPort
   /** False if the rule is for a whole namespace, whose other pods may listen on the port. */
@@ -132,15 +132,15 @@ function findWrongNumber(
   const candidates = exposedPorts.filter(({ servicePort }) => servicePort.protocol === protocolOfPort(port))
   const isOneEditAway = ({ number }: ExposedPort) => editDistance(`${port.port}`, `${number}`, 1) !== undefined
   if (candidates.length === 0 || !namesKnownPods(destinations, context)) return undefined
-  const slip = candidates.find(
+  const typo = candidates.find(
     exposed =>
       isOneEditAway(exposed) &&
       !isOpenedByOtherPolicy(exposed, rule, context) &&
       isClosedToPeers(exposed, rule, context),
   )
-  const meant = slip ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, context))
+  const meant = typo ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, context))
   if (!meant || pods.some(pod => mentionsNumber(pod, `${port.port}`, context))) return undefined
-  return { type: slip ? 'slip' : 'closed', port, meant, isCertain: true }
+  return { type: typo ? 'typo' : 'closed', port, meant, isCertain: true }
 }
 
 /** Whether the rule selects its destinations by label, and the files have all of them and their policies. */
@@ -180,7 +180,7 @@ function isClosedToPeers(exposed: ExposedPort, rule: NetworkPolicyRule, context:
 
 /** A pod for each peer of an ingress rule. For addresses, and for a rule without peers, it is one that no rule names. */
 function listSampleSources({ peers }: NetworkPolicyRule, namespace: string, context: PolicyInCluster): Endpoint[] {
-  if (peers.length === 0) return [STRANGERS.cluster]
+  if (peers.length === 0) return [UNMATCHED_PEERS.cluster]
   return peers.map(peer => {
     if (peer.ipBlock) return sampleAddressEndpoint(boundsOfIpBlock(peer.ipBlock)[0])
     const [workload] = podsMatchingPeer(peer, context)

@@ -94,10 +94,10 @@ export const formatPolicyOrder = (indexed: IndexedPolicy): string =>
 
 function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
   const matchPolicy = policyOf(match)
-  const rivals = level.filter(
+  const alternatives = level.filter(
     otherMatch => policyOf(otherMatch) !== matchPolicy && otherMatch.reasons[0]?.action !== match.reasons[0]?.action,
   )
-  return withCondition([match], unionOfPorts(rivals), () =>
+  return withCondition([match], unionOfPorts(alternatives), () =>
     holdsOnlyIf(formatPolicyOrder(matchPolicy), `the network plugin applies ${matchPolicy.title} first`, true),
   )
 }

@@ -18,7 +18,7 @@ const REPAIRS = [
   /** A part matches nothing, and its correction allows the connection. */
   'correction',
   /** A label or port is similar to that of the request. */
-  'slip',
+  'typo',
   /** It names the peer, and a port that the destination does not declare. */
   'unused port',
   /** It has the port, and a peer lacks one condition. */
@@ -95,7 +95,7 @@ function classifyPortRepair({ rule }: NetworkPolicyRuleResult, evaluated: SideRe
   const { side, port } = evaluated
   const isSimilar = (written: number | string | undefined) =>
     typeof written === 'number' && editDistance(`${written}`, `${port.port}`, 1) !== undefined
-  if (rule.ports.some(written => isSimilar(written.port))) return 'slip'
+  if (rule.ports.some(written => isSimilar(written.port))) return 'typo'
   if (!namesItsPeers(rule)) return 'further port for all'
   if (hasOnlyUndeclaredPorts(rule, destinationOfSide(evaluated))) return 'unused port'
   return side === 'egress' ? 'port of the destination' : 'further port'
@@ -116,7 +116,7 @@ function classifyPeerRepair(evaluation: NetworkPolicyRuleResult, side: SideResul
   const { peers, ports } = evaluation
   const isUnused = ({ peer }: PeerResult) => isPeerWithoutPods(peer, context)
   if (peers.some(peer => misspellsOtherEnd(peer, side) && (peer.cause.type !== 'pod-labels' || isUnused(peer))))
-    return 'slip'
+    return 'typo'
   if (ports.length === 0) return peers.length > 1 ? 'further peer of any port' : 'near peer of any port'
   if (peers.some(peer => isNearPeer(peer, side.otherEnd))) return 'near peer'
   return peers.some(isUnused) ? 'unused peer' : 'further peer'

@@ -15,7 +15,7 @@ interface Exclusion {
   word: string
   what: string
   range?: Cidr
-  isAllowedBy(rival: Rival): boolean
+  isAllowedBy(alternative: AlternativePeer): boolean
 }
 
 /** The exclusions of a selector are undone by a peer that covers it without them. */
@@ -25,7 +25,9 @@ export function listPeerExclusions(peer: Peer, { policy }: PolicyContext): Exclu
     return ipBlock.except.flatMap((what, i): Exclusion[] => {
       const range = parseCidr(what)
       const at = atValue([...ipBlock.path, 'except', i])
-      return range ? [{ at, word: '"except"', what, range, isAllowedBy: rival => rival.allowsAddresses(range) }] : []
+      return range
+        ? [{ at, word: '"except"', what, range, isAllowedBy: alternative => alternative.allowsAddresses(range) }]
+        : []
     })
   }
   return (['namespaceSelector', 'podSelector'] as const).flatMap(key => {
@@ -36,7 +38,8 @@ export function listPeerExclusions(peer: Peer, { policy }: PolicyContext): Exclu
       ...peer,
       [key]: { ...peer[key], matchExpressions: conditions.filter(condition => !isExclusion(condition)) },
     }
-    const isAllowedBy = (rival: Rival) => !rival.peer || coversPeer(rival.peer, wider, namespaceOfPolicy(policy))
+    const isAllowedBy = (alternative: AlternativePeer) =>
+      !alternative.peer || coversPeer(alternative.peer, wider, namespaceOfPolicy(policy))
     return [
       {
         at: atValue([...first.path, 'operator']),
@@ -49,7 +52,7 @@ export function listPeerExclusions(peer: Peer, { policy }: PolicyContext): Exclu
 }
 
 /** Only if the other rule allows a wider range than the exception. */
-export function extendExceptFixes({ rule, peer }: Rival, ranges: readonly Cidr[]): FixPlan[] {
+export function extendExceptFixes({ rule, peer }: AlternativePeer, ranges: readonly Cidr[]): FixPlan[] {
   const block = peer?.ipBlock
   const outer = block && parseCidr(block.cidr)
   if (!outer || ranges.some(({ prefix }) => outer.prefix >= prefix)) return []
@@ -58,7 +61,7 @@ export function extendExceptFixes({ rule, peer }: Rival, ranges: readonly Cidr[]
   return [{ title, changes: addExceptRanges(block, texts) }]
 }
 
-interface Rival {
+interface AlternativePeer {
   rule: NetworkPolicyRule
   /** undefined: every peer. */
   peer: Peer | undefined
@@ -67,7 +70,7 @@ interface Rival {
   policy: IndexedPolicy | undefined
 }
 
-export function listRivalPeers(direction: Direction, context: PolicyContext): Rival[] {
+export function listAlternativePeers(direction: Direction, context: PolicyContext): AlternativePeer[] {
   const { policy, lookup } = context
   const others = lookup
     .policies(namespaceOfPolicy(policy), policy.podSelector.matchLabels)
@@ -82,10 +85,10 @@ export function listRivalPeers(direction: Direction, context: PolicyContext): Ri
   return [...peersIn(rulesForDirection(policy, direction), undefined), ...others].slice(0)
 }
 
-const peersIn = (rules: readonly NetworkPolicyRule[], policy: IndexedPolicy | undefined): Rival[] =>
+const peersIn = (rules: readonly NetworkPolicyRule[], policy: IndexedPolicy | undefined): AlternativePeer[] =>
   rules
     .filter(({ incomplete }) => !incomplete)
-    .flatMap((rule): Rival[] =>
+    .flatMap((rule): AlternativePeer[] =>
       rule.peers.length === 0
         ? [{ rule, peer: undefined, allowsAddresses: () => true, policy }]
         : rule.peers.map(peer => ({

@@ -11,7 +11,7 @@ import type { PolicyContext } from '../policy-context.ts'
 import { selectedPods } from '../selected-pods.ts'
 import { hasExclusions } from './covers.ts'
 import { findFirstOrPair, findOrPairEvidence } from './or-pair.ts'
-import { STRANGERS } from './sample-ends.ts'
+import { UNMATCHED_PEERS } from './sample-ends.ts'
 import { findSensitivePort, listSensitivePorts, type SensitivePort } from './sensitive-ports.ts'
 
 export interface Exposure extends SensitivePort {
@@ -45,7 +45,7 @@ export function findExposedPorts(context: PolicyContext): ReadonlyMap<NetworkPol
     ].flatMap(exposed => {
       const isOpenTo = (source: Endpoint) =>
         pods.some(pod => !mayDenyTcpPort(pod, 'Ingress', source, exposed.port, context))
-      const audience = audienceOf(rule, isOpenTo(STRANGERS.internet), isOpenTo(STRANGERS.cluster))
+      const audience = audienceOf(rule, isOpenTo(UNMATCHED_PEERS.internet), isOpenTo(UNMATCHED_PEERS.cluster))
       return audience ? { ...exposed, ...audience } : []
     })
     if (exposure) exposuresByRule.set(rule, exposure)

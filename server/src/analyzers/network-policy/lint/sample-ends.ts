@@ -18,7 +18,7 @@ export const sampleAddressEndpoint = (ip: IpAddress | undefined): Endpoint => ({
 })
 
 /** A pod and a public address that no policy names. */
-export const STRANGERS = {
+export const UNMATCHED_PEERS = {
   cluster: createPodEndpoint({ namespace: UNNAMED, namespaceLabels: new Map(), labels: new Map(), ports: [] }),
   internet: sampleAddressEndpoint(parseIp('1.2.3.4')),
 }

@@ -36,8 +36,8 @@ export function* computeNetworkReach(
   const wanted = members.filter(({ isInScope }) => isInScope).length
   const dns = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
   const peers = yield* createUnseenPeerPods([...workloadPods, ...dns, OTHER_POD], selectorPods, index)
-  const strangers = [...peers, ...dns, OTHER_POD]
-  const pods = [...members.map(({ pod }) => pod), ...strangers.map(withUnselectedAccount)]
+  const unmatchedPeers = [...peers, ...dns, OTHER_POD]
+  const pods = [...members.map(({ pod }) => pod), ...unmatchedPeers.map(withUnselectedAccount)]
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
   const fitting = Math.min(wanted, Math.ceil(INPUT_LIMITS.reachPairs / podClasses.length))
   const [distinct, ownCount] = [[...new Set(podClasses)], new Set(podClasses.slice(0, fitting)).size]
@@ -51,7 +51,7 @@ export function* computeNetworkReach(
   const isShown = yield* flatMapTask(podClasses.entries(), ([i, pods]) => [
     i < members.length || pods === rest || isUnlikeOthers(pods, rest, classesInScope, pairs),
   ])
-  const unseen = strangers.filter((_, i) => isShown[members.length + i])
+  const unseen = unmatchedPeers.filter((_, i) => isShown[members.length + i])
   const classes = podClasses.filter((_, i) => isShown[i])
   const between = yield* matrixOf(classes, inScope, pairs)
   const described = describe(ends, unseen, classes, between, pairs)

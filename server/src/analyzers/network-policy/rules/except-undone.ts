@@ -6,7 +6,7 @@ import { joinShortList, quoteValue } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { coversPorts, hasExclusions } from '../lint/covers.ts'
 import { networkPolicyExample } from '../lint/example.ts'
-import { extendExceptFixes, listPeerExclusions, listRivalPeers } from '../lint/exclusions.ts'
+import { extendExceptFixes, listAlternativePeers, listPeerExclusions } from '../lint/exclusions.ts'
 import type { Direction } from '../model.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -57,14 +57,16 @@ ingress:
   },
   check(context, { report }) {
     if (context.policy.incomplete) return
-    const rivalsIn = memoize((direction: Direction) => listRivalPeers(direction, context))
+    const alternativesIn = memoize((direction: Direction) => listAlternativePeers(direction, context))
     for (const rule of allPolicyRules(context.policy)) {
       const undone = rule.peers
         .filter(hasExclusions)
         .flatMap(peer => listPeerExclusions(peer, context))
         .flatMap(exclusion => {
-          const by = rivalsIn(rule.direction).find(
-            rival => exclusion.isAllowedBy(rival) && (rival.rule === rule || coversPorts(rival.rule.ports, rule.ports)),
+          const by = alternativesIn(rule.direction).find(
+            alternative =>
+              exclusion.isAllowedBy(alternative) &&
+              (alternative.rule === rule || coversPorts(alternative.rule.ports, rule.ports)),
           )
           const isDeliberate = !by?.policy && by?.peer?.ipBlock?.cidr === exclusion.what
           return by && !isDeliberate ? [{ ...exclusion, by }] : []

@@ -20,21 +20,21 @@ export default defineRule<PolicyContext>()({
     good: joinDocuments(webPortPolicyExample(8080), WEB_TARGET, webServiceExample()),
   },
   messages: {
-    slip: '{kind} "{name}" has no port {port}. Did you mean {meant}, to which Service "{service}" sends?',
+    typo: '{kind} "{name}" has no port {port}. Did you mean {meant}, to which Service "{service}" sends?',
     closed: '{kind} "{name}" has no port {port}. Service "{service}" sends to {meant}, which no rule allows.',
   },
   check(context, { report }) {
     const mistakes = allPolicyRules(context.policy).flatMap(rule => diagnosePorts(rule, context))
     // One corrected port opens the pods, so their other ports are no further problems.
     const isOnlyClosed = mistakes.every(({ type }) => type === 'closed')
-    const reported = isOnlyClosed ? mistakes.slice(0, 1) : mistakes.filter(({ type }) => type === 'slip')
+    const reported = isOnlyClosed ? mistakes.slice(0, 1) : mistakes.filter(({ type }) => type === 'typo')
     for (const mistake of reported) {
       const { port, meant } = mistake
       const { pod, service, number } = meant
       const data = { kind: pod.kind, name: pod.name, port: Number(port.port), meant: number, service: service.name }
-      const isSlip = mistake.type === 'slip'
-      const fixes = [{ title: `Change to ${number}`, preferred: isSlip, changes: [writePortCorrection(mistake)] }]
-      report(isSlip ? 'slip' : 'closed', atValue([...port.path, 'port']), data, { fixes })
+      const isTypo = mistake.type === 'typo'
+      const fixes = [{ title: `Change to ${number}`, preferred: isTypo, changes: [writePortCorrection(mistake)] }]
+      report(isTypo ? 'typo' : 'closed', atValue([...port.path, 'port']), data, { fixes })
     }
   },
 })

@@ -33,7 +33,7 @@ import {
 } from './grantee.ts'
 import { findMissingPermissions } from './needed.ts'
 import { buildNewRoleCandidateEdit } from './new-role.ts'
-import { adviseToLimitProgram, assignRulesToRoles, type Need } from './program.ts'
+import { adviseToLimitNamespaces, assignRulesToRoles, type Need } from './service-account.ts'
 import { findSidecarNeeds, type SidecarNeeds } from './sidecar-needs.ts'
 import { findResourceCorrections, type RuleCorrection } from './wrong-resource.ts'
 import { buildRoleRefCandidateEdits } from './wrong-role.ts'
@@ -73,7 +73,7 @@ export function findPermissionDenial(
 
   const grantee = { user, groups: first.permission.groups, namespace, index }
   const grant = createGrant(grantee, context)
-  const advice = adviseToLimitProgram(first.permission, grantee)
+  const advice = adviseToLimitNamespaces(first.permission, grantee)
   const sidecarNeeds = findSidecarNeeds(needs, grantee, context)
   const corrections = findResourceCorrections(
     needs.map(({ permission }) => permission),
@@ -85,7 +85,7 @@ export function findPermissionDenial(
     ...buildRoleRefCandidateEdits(first.permission, grantee, grant.describe),
     ...buildSubjectCandidateEdits(first.permission, grantee, context.cluster),
     ...(sidecarNeeds ? candidateEditsForSidecar(sidecarNeeds, grantee, context) : []),
-    ...(parseServiceAccountUser(user) ? candidateEditsForProgram(needs, grantee, grant) : []),
+    ...(parseServiceAccountUser(user) ? candidateEditsForServiceAccount(needs, grantee, grant) : []),
     ...candidateEditsForRequests(needs, grantee, grant),
   ].map(candidateEdit => ({ advice, ...candidateEdit }))
   return {
@@ -117,7 +117,11 @@ const joinCorrections = (corrections: readonly RuleCorrection[], grant: GrantDes
 const isCoveredBy = ({ rule, namespace }: PermissionChange, rules: readonly GrantedRule[]): boolean =>
   findUncoveredPermissions(toPolicyRule(rule), namespace, rules.map(toPolicyRule)).length === 0
 
-function candidateEditsForProgram(needs: readonly Need[], grantee: Grantee, grant: GrantDescriber): CandidateEdit[] {
+function candidateEditsForServiceAccount(
+  needs: readonly Need[],
+  grantee: Grantee,
+  grant: GrantDescriber,
+): CandidateEdit[] {
   const byRole = assignRulesToRoles(needs, grantee)
   const forNewRole = byRole.get(undefined)
   const inRoles = [...byRole].flatMap(([role, rules]) => (role ? { role, rules } : []))

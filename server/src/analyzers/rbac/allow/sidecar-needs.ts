@@ -7,7 +7,7 @@ import { type ComparedPermission, joinIntoRequirements } from '../requirements/c
 import { listAccountDenials } from '../requirements/denials.ts'
 import { formatMissingRequirements } from '../requirements/requirement.ts'
 import type { Grantee } from './grantee.ts'
-import type { Need } from './program.ts'
+import type { Need } from './service-account.ts'
 
 export interface SidecarNeeds {
   /** The requested permissions and the further ones, each in the scope in which the sidecar needs it. */

@@ -81,7 +81,7 @@ function withoutForeignFiles<Role extends RoleCandidate, File extends MarkerFile
 ): Map<Role, File[]> {
   const roles = [...generated.keys()]
   const belongsTo = (role: Role, markers: File) =>
-    roles.every(rival => shareIn(rival, markers) <= shareIn(role, markers))
+    roles.every(alternative => shareIn(alternative, markers) <= shareIn(role, markers))
   return new Map(
     Array.from(generated, ([role, related]) => [role, related.filter(markers => belongsTo(role, markers))]),
   )

@@ -59,7 +59,7 @@ export default defineRule<RbacContext>()({
         report(isGranted ? 'granted' : isApply ? 'apply' : 'never', atVerb(rule, verb), { verb }, extra)
       }
       const [first, ...more] = RARELY_NAMED.filter(open)
-      if (first === undefined || (open('watch') && rule.verbs.includes('get') && memo(isForPrograms))) continue
+      if (first === undefined || (open('watch') && rule.verbs.includes('get') && memo(isForServiceAccounts))) continue
       const severity = rule.verbs.length === more.length + 1 ? 'information' : 'hint'
       const verbs = [first, ...more]
       const data = { verbs: quotedOr(verbs) }
@@ -69,7 +69,7 @@ export default defineRule<RbacContext>()({
 })
 
 /** Client libraries watch a single object with the field selector. People who run "kubectl get" do not. */
-function isForPrograms({ object, context, model }: RbacContext): boolean {
+function isForServiceAccounts({ object, context, model }: RbacContext): boolean {
   const bindings = isRoleModel(model)
     ? findNearestBindings(toLocatedObject(object, model), getDeployedRbacIndex(object, context))
     : []

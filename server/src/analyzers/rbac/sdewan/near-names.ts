@@ -4,12 +4,12 @@ import { editDistance } from '../../../kubernetes/nearest.ts'
 const letters = (name: string): string => name.toLowerCase().replace(/[^a-z0-9]/g, '')
 
 /** The number of typos allowed for a name of this length: a short name may resemble another word. */
-const slips = (length: number): number => (length < 8 ? 1 : length < 14 ? 2 : 3)
+const maxTypos = (length: number): number => (length < 8 ? 1 : length < 14 ? 2 : 3)
 
 /** Whether a different name was intended as this one: other separators, uppercase letters, a prefix, a few typos. */
 export function isNearName(written: string, name: string): boolean {
   if (written === name) return false
   const writtenLetters = letters(written.slice(written.lastIndexOf('/') + 1))
   const intended = letters(name)
-  return editDistance(writtenLetters, intended, slips(intended.length)) !== undefined
+  return editDistance(writtenLetters, intended, maxTypos(intended.length)) !== undefined
 }

@@ -17,7 +17,7 @@ import {
  */
 export function findOneSided({ connections, otherPods }: PeerGraph, side: 'egress' | 'ingress'): PeerConnection[] {
   const [focusedNode, peer] = side === 'egress' ? (['from', 'to'] as const) : (['to', 'from'] as const)
-  const resultForStrangers = new Map(
+  const resultForUnmatchedPeers = new Map(
     connections
       .filter(connection => connection[peer] === otherPods)
       .map(connection => [connection[focusedNode], connection.verdict[side]]),
@@ -25,7 +25,7 @@ export function findOneSided({ connections, otherPods }: PeerGraph, side: 'egres
   const named = connections.filter(
     connection =>
       isBetweenWorkloads(connection) &&
-      allowsMore(connection.verdict[side], resultForStrangers.get(connection[focusedNode])),
+      allowsMore(connection.verdict[side], resultForUnmatchedPeers.get(connection[focusedNode])),
   )
   // Denials in a large answer do not name their policies, so the workload also identifies a rule.
   const listRuleKeys = (connection: PeerConnection) => [
@@ -39,13 +39,13 @@ export function findOneSided({ connections, otherPods }: PeerGraph, side: 'egres
 }
 
 /** Whether a side allows more than it does for pods that it does not name. */
-function allowsMore(result: ReachSide, forStrangers: ReachSide | undefined): boolean {
+function allowsMore(result: ReachSide, forUnmatchedPeers: ReachSide | undefined): boolean {
   if (result.why !== 'policies' || result.allowed === 'none' || result.allowed === 'depends') return false
-  if (forStrangers?.allowed === 'none') return true
-  if (forStrangers?.allowed !== 'some' || forStrangers.dependsOn) return false
+  if (forUnmatchedPeers?.allowed === 'none') return true
+  if (forUnmatchedPeers?.allowed !== 'some' || forUnmatchedPeers.dependsOn) return false
   if (result.allowed === 'all') return true
   // A side does not list its ports, but sides with the same ports and rules are one object, if they name their policies.
-  return result !== forStrangers && result.policies.length > 0 && forStrangers.policies.length > 0
+  return result !== forUnmatchedPeers && result.policies.length > 0 && forUnmatchedPeers.policies.length > 0
 }
 
 /** Whether only the network plugin knows the verdict, because an end uses hostNetwork. */
@@ -69,16 +69,16 @@ export function findOpenDestinations({ connections, otherPods }: PeerGraph): Ope
 }
 
 function toOpenDestination(incoming: readonly PeerConnection[], otherPods: Peer | undefined): OpenDestination[] {
-  const fromStrangers = incoming.find(({ from }) => from === otherPods)
-  if (!fromStrangers || !isAllowedConnection(fromStrangers)) return []
+  const fromUnmatchedPeers = incoming.find(({ from }) => from === otherPods)
+  if (!fromUnmatchedPeers || !isAllowedConnection(fromUnmatchedPeers)) return []
   const isAdmitted = (connection: PeerConnection) =>
-    isAllowedConnection(connection) && hasPortsOf(connection.verdict, fromStrangers.verdict)
+    isAllowedConnection(connection) && hasPortsOf(connection.verdict, fromUnmatchedPeers.verdict)
   const fromPods = incoming.filter(({ from }) => from.type !== 'addresses')
   if (!fromPods.every(isAdmitted)) return []
   const isOpenToAddresses = incoming.every(isAdmitted)
   const admitted = isOpenToAddresses ? incoming : fromPods
-  const implied = admitted.filter(({ verdict }) => hasPortsOf(fromStrangers.verdict, verdict))
-  const example = implied.findLast(({ from, to }) => from.type !== 'pods' && from !== to) ?? fromStrangers
+  const implied = admitted.filter(({ verdict }) => hasPortsOf(fromUnmatchedPeers.verdict, verdict))
+  const example = implied.findLast(({ from, to }) => from.type !== 'pods' && from !== to) ?? fromUnmatchedPeers
   return [{ audience: isOpenToAddresses ? 'everyone' : 'every pod', example, implied }]
 }
 

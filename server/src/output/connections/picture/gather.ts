@@ -7,7 +7,7 @@ import { type DiagramNode, isConnectionDrawn, isNodeIsolated, type NodeContent }
 export interface ConnectedNode {
   /** undefined: addresses. */
   actor: DiagramNode | undefined
-  crowd: NodeContent
+  group: NodeContent
   verdict: ReachVerdict
 }
 
@@ -28,19 +28,19 @@ export function mergeConnectedNodes(connectedNodes: readonly ConnectedNode[], na
   const rest = new Set(others.filter(({ verdict }) => isConnectionDrawn(verdict)))
   if (rest.size < 2) return [...rest]
   const lines: ConnectedNode[] = []
-  for (const { members, crowd, least } of crowdsOf(others, naming)) {
+  for (const { members, group, least } of groupsOf(others, naming)) {
     const [first] = members
     const isNew = members.every(member => rest.has(member))
     if (!first || members.length < least || !isNew || !members.every(isLike(first))) continue
-    lines.push({ actor: undefined, crowd, verdict: first.verdict })
+    lines.push({ actor: undefined, group, verdict: first.verdict })
     for (const member of members) rest.delete(member)
   }
   return [...lines, ...rest]
 }
 
-interface CrowdOf {
+interface NodeGroup {
   members: readonly ConnectedNode[]
-  crowd: NodeContent
+  group: NodeContent
   least: number
 }
 
@@ -50,31 +50,36 @@ const PARTIAL_TITLES = {
   ingress: { anyone: 'any destination that accepts it', pods: 'any pod that accepts it' },
 } as const
 
-function crowdsOf(others: readonly ConnectedNode[], { everybody, side, partly }: Naming): CrowdOf[] {
+function groupsOf(others: readonly ConnectedNode[], { everybody, side, partly }: Naming): NodeGroup[] {
   const pods = others.filter(({ actor }) => actor !== undefined)
   const open = (members: readonly ConnectedNode[]) =>
     members.filter(
       ({ actor, verdict }) => (actor?.workload && !isNodeIsolated(actor, side)) || verdict[side].why !== 'policies',
     )
-  const crowd = (type: 'anyone' | 'pods', title: string, members: readonly ConnectedNode[], least: number): CrowdOf => {
+  const group = (
+    type: 'anyone' | 'pods',
+    title: string,
+    members: readonly ConnectedNode[],
+    least: number,
+  ): NodeGroup => {
     const isSome = partly || open(members).length < members.length
     return {
       members: open(members),
       least,
-      crowd: { type, title: isSome ? PARTIAL_TITLES[side][type] : title, ends: [] },
+      group: { type, title: isSome ? PARTIAL_TITLES[side][type] : title, ends: [] },
     }
   }
   const namespaces = groupBy(pods, ({ actor }) => actor?.workload?.namespace || undefined)
   namespaces.delete(undefined)
   return [
-    { members: partly ? [] : others, least: 2, crowd: { type: 'anyone', title: everybody, ends: [] } },
-    crowd('anyone', everybody, others, 2),
-    { members: partly ? [] : pods, least: 2, crowd: { type: 'pods', title: 'any pod', ends: [] } },
-    crowd('pods', 'any pod', pods, 2),
+    { members: partly ? [] : others, least: 2, group: { type: 'anyone', title: everybody, ends: [] } },
+    group('anyone', everybody, others, 2),
+    { members: partly ? [] : pods, least: 2, group: { type: 'pods', title: 'any pod', ends: [] } },
+    group('pods', 'any pod', pods, 2),
     ...Array.from(namespaces, ([namespace, members]) => ({
       members,
       least: 3,
-      crowd: { type: 'pods' as const, title: `everything in ${namespace}`, ends: [] },
+      group: { type: 'pods' as const, title: `everything in ${namespace}`, ends: [] },
     })),
   ]
 }

@@ -26,7 +26,7 @@ function arriving(reach: Reach, actors: readonly DiagramNode[], to: DiagramNode)
     side: 'egress',
     partly: false,
   })
-  return sources.map(({ crowd, verdict }) => ({ from: crowd, to, verdict }))
+  return sources.map(({ group, verdict }) => ({ from: group, to, verdict }))
 }
 
 /** Connections that rules of the source allow, and rules of remaining outside the scope. */
@@ -39,7 +39,7 @@ function leaving(reach: Reach, actors: readonly DiagramNode[], from: DiagramNode
     side: 'ingress',
     partly: remaining.length < actors.length,
   })
-  return destinations.map(({ crowd, verdict }) => ({ from, to: crowd, verdict }))
+  return destinations.map(({ group, verdict }) => ({ from, to: group, verdict }))
 }
 
 /** Connections that rules of sources outside the scope allow. */
@@ -53,10 +53,10 @@ const connectedPeer = (
   actor: DiagramNode,
   focusedNode: DiagramNode,
   verdict: ReachVerdict | undefined,
-): ConnectedNode[] => (actor === focusedNode || !verdict ? [] : [{ actor, crowd: actor, verdict }])
+): ConnectedNode[] => (actor === focusedNode || !verdict ? [] : [{ actor, group: actor, verdict }])
 
 const addresses = ({ verdicts }: Reach, { workload }: DiagramNode, direction: 'from' | 'to'): ConnectedNode[] =>
   (workload?.outside[direction] ?? []).flatMap(({ title, verdict: number }) => {
     const verdict = verdicts[number]
-    return verdict ? [{ actor: undefined, crowd: { type: 'addresses' as const, title, ends: [] }, verdict }] : []
+    return verdict ? [{ actor: undefined, group: { type: 'addresses' as const, title, ends: [] }, verdict }] : []
   })

@@ -67,13 +67,13 @@ function openSheet(reach: Reach, most: number) {
   const nodes: PictureNode[] = []
   return {
     nodes,
-    nodeOf(crowd: NodeContent | DiagramNode, side: 'from' | 'to'): number | undefined {
-      const key = crowd.type === 'workload' ? `${crowd.ends}` : `${side} ${crowd.title}`
+    nodeOf(group: NodeContent | DiagramNode, side: 'from' | 'to'): number | undefined {
+      const key = group.type === 'workload' ? `${group.ends}` : `${side} ${group.title}`
       const known = numbers.get(key)
       if (known !== undefined || nodes.length >= most) return known
-      const marks = 'inScope' in crowd && crowd.inScope ? listWorkloadMarks(reach, crowd) : []
+      const marks = 'inScope' in group && group.inScope ? listWorkloadMarks(reach, group) : []
       numbers.set(key, nodes.length)
-      return nodes.push({ type: crowd.type, title: crowd.title, marks, end: crowd.ends[0] }) - 1
+      return nodes.push({ type: group.type, title: group.title, marks, end: group.ends[0] }) - 1
     },
   }
 }

@@ -32,7 +32,7 @@ export function drawWorkload(marks: readonly string[], { box, words, description
 
 /** Draws a caller or a destination. Addresses and pods that are not in the files have a round, dashed border. */
 export function drawPeer(type: NodeContent['type'], { box, words, description, href }: Drawn): string {
-  const [name, radius] = type === 'workload' ? ['node', 4] : ['node crowd', 12]
+  const [name, radius] = type === 'workload' ? ['node', 4] : ['node group', 12]
   const content = tooltip(description) + rectangle('box', box, radius) + linesIn(box, words, () => 'name')
   return linked(href, xmlElement('g', { class: name }, content))
 }

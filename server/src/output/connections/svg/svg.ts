@@ -132,7 +132,7 @@ const STYLE = `
 .whichrule-reach .dim { fill: var(--wr-dim); }
 .whichrule-reach .title { font-weight: 600; }
 .whichrule-reach .box { fill: var(--wr-node); stroke: var(--wr-edge); }
-.whichrule-reach .crowd .box { stroke-dasharray: 4 3; }
+.whichrule-reach .group .box { stroke-dasharray: 4 3; }
 .whichrule-reach .focus .box { stroke: var(--wr-mark); stroke-width: 2; fill: var(--wr-mark); fill-opacity: 0.15; }
 .whichrule-reach .line { stroke: var(--wr-line); stroke-width: 1.5; }
 .whichrule-reach .head { fill: var(--wr-line); }

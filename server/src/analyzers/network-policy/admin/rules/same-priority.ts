@@ -45,40 +45,47 @@ export default defineRule<PolicyContext>()({
     const checkedPolicy = findCheckedPolicy(context)
     if (!checkedPolicy) return
     // Of two policies, the later one by name is reported.
-    const rivals = context.index.ofOtherKinds.filter(
+    const alternatives = context.index.ofOtherKinds.filter(
       otherPolicy =>
         formatPolicyOrder(otherPolicy) === formatPolicyOrder(checkedPolicy) && otherPolicy.title < checkedPolicy.title,
     )
     const ties =
-      rivals.length === 0 ? [] : DIRECTIONS.flatMap(direction => findTies(checkedPolicy, rivals, direction, context))
-    for (const [rule, rival] of new Map(ties)) {
-      if (!rule || !rival.rule) continue
+      alternatives.length === 0
+        ? []
+        : DIRECTIONS.flatMap(direction => findTies(checkedPolicy, alternatives, direction, context))
+    for (const [rule, alternative] of new Map(ties)) {
+      if (!rule || !alternative.rule) continue
       const data = {
-        rule: networkRuleLabel(rival.rule),
-        by: rival.indexed.title,
+        rule: networkRuleLabel(alternative.rule),
+        by: alternative.indexed.title,
         priority: priorityOfPolicy(checkedPolicy),
       }
       const related = [
-        { object: rival.indexed.object, at: atEntry(rival.rule.path), message: 'This rule also matches.' },
+        { object: alternative.indexed.object, at: atEntry(alternative.rule.path), message: 'This rule also matches.' },
       ]
       report('tie', atEntry(rule.path), data, { related })
     }
   },
 })
 
-/** The rules of `checkedPolicy` with a rival's, for the connections that depend on nothing but their order. */
-function findTies(checkedPolicy: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, context: PolicyContext) {
+/** The rules of `checkedPolicy` with an alternative's, for the connections that depend on nothing but their order. */
+function findTies(
+  checkedPolicy: IndexedPolicy,
+  alternatives: IndexedPolicy[],
+  direction: Direction,
+  context: PolicyContext,
+) {
   const isOnlyTied = (reason: Reason, truth = truthOfReason(reason)) =>
     !hasConditions(truth) || truth.every(({ on }) => on === formatPolicyOrder(checkedPolicy))
   const pods = new Set(
-    [checkedPolicy, ...rivals].flatMap(({ policy }) => samplePods(policySelectorAsPeer(policy), context)),
+    [checkedPolicy, ...alternatives].flatMap(({ policy }) => samplePods(policySelectorAsPeer(policy), context)),
   )
   const policiesOf = (pod: PodEndpoint) =>
     selectPoliciesOfOtherKinds(pod, direction, context).map(({ indexed }) => indexed)
   // One pod represents those with the same policies of other kinds, because all pairs of 1,000 workloads take minutes.
   const samples = new Map(Array.from(pods, pod => [`${policiesOf(pod).map(({ title }) => title)}`, pod]))
   return [...samples.values()].flatMap(pod => {
-    const tied = policiesOf(pod).filter(policy => policy === checkedPolicy || rivals.includes(policy))
+    const tied = policiesOf(pod).filter(policy => policy === checkedPolicy || alternatives.includes(policy))
     if (tied.length < 2 || !tied.includes(checkedPolicy) || isDecidedElsewhere(pod, direction, context)) return []
     const peers = tied.flatMap(({ policy }) => rulesForDirection(policy, direction)).flatMap(rule => rule.peers)
     const ends = peers.flatMap(peer =>
@@ -89,8 +96,12 @@ function findTies(checkedPolicy: IndexedPolicy, rivals: IndexedPolicy[], directi
     )
     return [...decisions].flatMap(uncertainPorts).flatMap(({ reasons }) => {
       const mine = reasons.find(({ indexed }) => indexed === checkedPolicy)
-      const rival = reasons.find(({ indexed, action }) => rivals.includes(indexed) && action !== mine?.action)
-      return mine && rival && reasons.every(reason => isOnlyTied(reason)) ? [[mine.rule, rival] as const] : []
+      const alternative = reasons.find(
+        ({ indexed, action }) => alternatives.includes(indexed) && action !== mine?.action,
+      )
+      return mine && alternative && reasons.every(reason => isOnlyTied(reason))
+        ? [[mine.rule, alternative] as const]
+        : []
     })
   })
 }

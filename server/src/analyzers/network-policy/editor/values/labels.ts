@@ -24,11 +24,14 @@ const USUAL: Readonly<Record<SelectorPlace['of'], readonly string[]>> = {
 }
 
 /** Keys of existing labels, the most common ones first. */
-export function suggestExistingLabelKeys(carriers: readonly LabeledObject[], of: SelectorPlace['of']): KeySuggestion[] {
+export function suggestExistingLabelKeys(
+  labeledObjects: readonly LabeledObject[],
+  of: SelectorPlace['of'],
+): KeySuggestion[] {
   const byKey = new Map<string, LabeledObject[]>()
-  for (const carrier of carriers) {
-    for (const key of carrier.labels.keys()) {
-      if (!UNSTABLE.has(key) && !hasPlaceholder(key)) add(byKey, key, carrier)
+  for (const labeledObject of labeledObjects) {
+    for (const key of labeledObject.labels.keys()) {
+      if (!UNSTABLE.has(key) && !hasPlaceholder(key)) add(byKey, key, labeledObject)
     }
   }
   const known = byCount(byKey).map(([key, with_]) => {
@@ -46,11 +49,11 @@ export function suggestExistingLabelKeys(carriers: readonly LabeledObject[], of:
 }
 
 /** Existing values of a label. */
-export function suggestExistingLabelValues(carriers: readonly LabeledObject[], key: string): ValueSuggestion[] {
-  const carriersByValue = byCount(valuesOf(carriers, key))
+export function suggestExistingLabelValues(labeledObjects: readonly LabeledObject[], key: string): ValueSuggestion[] {
+  const labeledObjectsByValue = byCount(valuesOf(labeledObjects, key))
   const builtIn = key === NAMESPACE_NAME_LABEL ? ['kube-system', 'default'] : []
   return [
-    ...carriersByValue.map(([value, with_]) => ({
+    ...labeledObjectsByValue.map(([value, with_]) => ({
       value,
       detail: formatShortList(
         with_.map(({ title }) => title),
@@ -58,16 +61,16 @@ export function suggestExistingLabelValues(carriers: readonly LabeledObject[], k
       ),
     })),
     ...builtIn
-      .filter(value => carriersByValue.every(([existingValue]) => existingValue !== value))
+      .filter(value => labeledObjectsByValue.every(([existingValue]) => existingValue !== value))
       .map(value => ({ value })),
   ]
 }
 
-function valuesOf(carriers: readonly LabeledObject[], key: string): Map<string, LabeledObject[]> {
+function valuesOf(labeledObjects: readonly LabeledObject[], key: string): Map<string, LabeledObject[]> {
   const byValue = new Map<string, LabeledObject[]>()
-  for (const carrier of carriers) {
-    const value = carrier.labels.get(key)
-    if (value !== undefined && !hasPlaceholder(value)) add(byValue, value, carrier)
+  for (const labeledObject of labeledObjects) {
+    const value = labeledObject.labels.get(key)
+    if (value !== undefined && !hasPlaceholder(value)) add(byValue, value, labeledObject)
   }
   return byValue
 }
@@ -76,20 +79,20 @@ const listed = (values: readonly [string, readonly LabeledObject[]][]): string =
   values
     .slice(0, DISPLAY_LIMITS.rows)
     .map(
-      ([value, carriers]) =>
+      ([value, labeledObjects]) =>
         `- ${inlineCode(value)}: ${escapeMarkdown(
           formatShortList(
-            carriers.map(({ title }) => title),
+            labeledObjects.map(({ title }) => title),
             unquoted,
           ),
         )}`,
     )
     .join('\n')
 
-function add(groups: Map<string, LabeledObject[]>, key: string, carrier: LabeledObject): void {
+function add(groups: Map<string, LabeledObject[]>, key: string, labeledObject: LabeledObject): void {
   const group = groups.get(key)
-  if (group) group.push(carrier)
-  else groups.set(key, [carrier])
+  if (group) group.push(labeledObject)
+  else groups.set(key, [labeledObject])
 }
 
 const byCount = (groups: ReadonlyMap<string, LabeledObject[]>): [string, LabeledObject[]][] =>

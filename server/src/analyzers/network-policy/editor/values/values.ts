@@ -48,14 +48,14 @@ export function suggestSelectorValues(
 ): ValueSuggestion[] {
   if (!place) return []
   const [list, step, field] = place.rest
-  const carriers = context ? listSelectableObjects(place, context) : []
-  if (list === 'matchLabels' && typeof step === 'string') return suggestExistingLabelValues(carriers, step)
+  const labeledObjects = context ? listSelectableObjects(place, context) : []
+  if (list === 'matchLabels' && typeof step === 'string') return suggestExistingLabelValues(labeledObjects, step)
   if (list !== 'matchExpressions') return []
   if (field === 'key') {
-    return suggestExistingLabelKeys(carriers, place.of).map(({ key, ...about }) => ({ ...about, value: key }))
+    return suggestExistingLabelKeys(labeledObjects, place.of).map(({ key, ...about }) => ({ ...about, value: key }))
   }
   return field === 'values'
-    ? suggestExistingLabelValues(carriers, writtenTextAt(object, [...path.slice(0, -2), 'key']))
+    ? suggestExistingLabelValues(labeledObjects, writtenTextAt(object, [...path.slice(0, -2), 'key']))
     : []
 }
 

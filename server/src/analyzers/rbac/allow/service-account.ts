@@ -105,7 +105,7 @@ function keepsName({ request, permission }: Need, role: IndexedRole | undefined)
 }
 
 /** A program that asks for all namespaces often has a setting for one. If a role shows that this was meant, that is the better repair. */
-export function adviseToLimitProgram(permission: RequestAttributes, { user, index }: Grantee): string | undefined {
+export function adviseToLimitNamespaces(permission: RequestAttributes, { user, index }: Grantee): string | undefined {
   if (permission.namespace !== '' || !permission.resourceRequest || !parseServiceAccountUser(user)) return undefined
   if (isClusterScopedItem(toPolicyRule(toSingleRule(permission, false)), permission.resource)) return undefined
   const namespaces = [...new Set(index.boundUser(user).map(({ binding }) => binding.namespace))].filter(
