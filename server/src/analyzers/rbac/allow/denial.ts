@@ -72,7 +72,7 @@ export function findPermissionDenial(
   if (listNameMistakeReasons(unknown).length > 0) return { ...denial, reason: formatUnknownNames(unknown) }
 
   const grantee = { user, groups: first.permission.groups, namespace, index }
-  const grant = createGrant(grantee, context)
+  const factory = createGrantEditFactory(grantee, context)
   const advice = adviseToLimitNamespaces(first.permission, grantee)
   const sidecarNeeds = findSidecarNeeds(needs, grantee, context)
   const corrections = findResourceCorrections(
@@ -81,12 +81,12 @@ export function findPermissionDenial(
     context,
   )
   const candidateEdits = [
-    ...(corrections.length > 0 ? [joinCorrections(corrections, grant)] : []),
-    ...buildRoleRefCandidateEdits(first.permission, grantee, grant.describe),
+    ...(corrections.length > 0 ? [joinCorrections(corrections, factory)] : []),
+    ...buildRoleRefCandidateEdits(first.permission, grantee, factory.describe),
     ...buildSubjectCandidateEdits(first.permission, grantee, context.cluster),
     ...(sidecarNeeds ? candidateEditsForSidecar(sidecarNeeds, grantee, context) : []),
-    ...(parseServiceAccountUser(user) ? candidateEditsForServiceAccount(needs, grantee, grant) : []),
-    ...candidateEditsForRequests(needs, grantee, grant),
+    ...(parseServiceAccountUser(user) ? candidateEditsForServiceAccount(needs, grantee, factory) : []),
+    ...candidateEditsForRequests(needs, grantee, factory),
   ].map(candidateEdit => ({ advice, ...candidateEdit }))
   return {
     ...denial,
@@ -102,8 +102,8 @@ const mayGrant = prefilter(
     (text.includes(verb) && !text.includes('resources')),
 )
 
-const joinCorrections = (corrections: readonly RuleCorrection[], grant: GrantDescriber): CandidateEdit => ({
-  ...joinCandidateEdits(corrections.map(grant.byCorrection)),
+const joinCorrections = (corrections: readonly RuleCorrection[], factory: GrantEditFactory): CandidateEdit => ({
+  ...joinCandidateEdits(corrections.map(factory.byCorrection)),
   correction: {
     mayClose: change =>
       'rule' in change &&
@@ -120,7 +120,7 @@ const isCoveredBy = ({ rule, namespace }: PermissionChange, rules: readonly Gran
 function candidateEditsForServiceAccount(
   needs: readonly Need[],
   grantee: Grantee,
-  grant: GrantDescriber,
+  factory: GrantEditFactory,
 ): CandidateEdit[] {
   const byRole = assignRulesToRoles(needs, grantee)
   const forNewRole = byRole.get(undefined)
@@ -128,12 +128,12 @@ function candidateEditsForServiceAccount(
   const rules = [...byRole.values()].flat()
   // Not every role can be edited, such as one in a downloaded chart.
   const namespace = rules.every(rule => worksEverywhereOn(rule, grantee)) ? '' : grantee.namespace
-  const usual = [...(forNewRole ? [] : grant.inRoles(inRoles)), grant.inNewRole(rules, namespace)]
+  const usual = [...(forNewRole ? [] : factory.inRoles(inRoles)), factory.inNewRole(rules, namespace)]
   // A role that others share, or that is for more namespaces than needed, is offered after a new one.
   const widerRole = rules[0] && findBestRole(rules[0], findApplicableRoles(grantee), grantee)
   return [
     ...usual.map(candidateEdit => ({ ...candidateEdit, isUsual: true })),
-    ...(forNewRole && widerRole ? grant.inRoles([{ role: widerRole, rules }]) : []),
+    ...(forNewRole && widerRole ? factory.inRoles([{ role: widerRole, rules }]) : []),
   ]
 }
 
@@ -143,7 +143,7 @@ function candidateEditsForSidecar(
   grantee: Grantee,
   context: ExplainContext,
 ): CandidateEdit[] {
-  const grant = createGrant({ ...grantee, namespace: '' }, context)
+  const factory = createGrantEditFactory({ ...grantee, namespace: '' }, context)
   const assigned = [...groupBy(needs, ({ permission }) => permission.namespace)].flatMap(([namespace, inScope]) =>
     Array.from(assignRulesToRoles(inScope, { ...grantee, namespace }), ([role, rules]) => ({ namespace, role, rules })),
   )
@@ -151,12 +151,12 @@ function candidateEditsForSidecar(
   const inNewRoles = (parts: typeof assigned) =>
     Array.from(
       groupBy(parts, ({ namespace }) => namespace),
-      ([namespace, inScope]) => grant.inNewRole(rulesOf(inScope), namespace),
+      ([namespace, inScope]) => factory.inNewRole(rulesOf(inScope), namespace),
     )
   const byRole = groupBy(assigned, ({ role }) => role)
   const extensions = [...byRole].flatMap(([role, parts]) => (role ? { role, rules: rulesOf(parts) } : []))
   const newRoles = inNewRoles(byRole.get(undefined) ?? [])
-  const withExistingRoles = grant.inRoles(extensions).map(candidateEdit => [candidateEdit, ...newRoles])
+  const withExistingRoles = factory.inRoles(extensions).map(candidateEdit => [candidateEdit, ...newRoles])
   return [...withExistingRoles, inNewRoles(assigned)].map(parts => ({
     ...joinCandidateEdits(parts),
     isUsual: true,
@@ -172,15 +172,19 @@ const joinCandidateEdits = (parts: readonly CandidateEdit[]): CandidateEdit => (
 })
 
 /** These grant exactly what is missing. A person is also offered the same without the names of the objects. */
-function candidateEditsForRequests(needs: readonly Need[], grantee: Grantee, grant: GrantDescriber): CandidateEdit[] {
+function candidateEditsForRequests(
+  needs: readonly Need[],
+  grantee: Grantee,
+  factory: GrantEditFactory,
+): CandidateEdit[] {
   const exact = needs.map(({ permission }) => toSingleRule(permission, permission.name !== ''))
   const nameless = exact.map(({ resourceNames, ...rule }) => rule)
   const isAnyNameOffered = !parseServiceAccountUser(grantee.user) && exact.some(({ resourceNames }) => resourceNames)
   return [exact, ...(isAnyNameOffered ? [nameless] : [])]
     .map(joinGrantedRules)
     .flatMap(rules => [
-      ...findExactRoles(grantee).flatMap(role => grant.inRoles([{ role, rules }])),
-      grant.inNewRole(rules),
+      ...findExactRoles(grantee).flatMap(role => factory.inRoles([{ role, rules }])),
+      factory.inNewRole(rules),
     ])
 }
 
@@ -190,7 +194,7 @@ interface Extension {
 }
 
 /** Makes the candidate edits that give rules to one user, with their titles and dangers. */
-interface GrantDescriber {
+interface GrantEditFactory {
   inRoles(extensions: readonly Extension[]): CandidateEdit[]
   /** Default: in the namespace in which they are missing. */
   inNewRole(rules: readonly GrantedRule[], namespace?: string): CandidateEdit
@@ -198,7 +202,7 @@ interface GrantDescriber {
   describe: DescribeGrant
 }
 
-function createGrant(grantee: Grantee, context: ExplainContext): GrantDescriber {
+function createGrantEditFactory(grantee: Grantee, context: ExplainContext): GrantEditFactory {
   const { user, groups, index } = grantee
   const held = () => collectGrants(user, groups, index).rules.map(({ effective }) => effective.rule)
   const describe: DescribeGrant = (rules, namespace) => ({

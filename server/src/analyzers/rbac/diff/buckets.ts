@@ -30,12 +30,12 @@ export interface BucketGrant {
 }
 
 export function listBucketGrants(
-  holdings: readonly Grant[],
+  grants: readonly Grant[],
   version: Version,
   index: RbacIndex,
   names: BucketNames,
 ): BucketGrant[] {
-  const grants = holdings.flatMap(({ holder, namespace, bound }) => {
+  const bucketGrants = grants.flatMap(({ holder, namespace, bound }) => {
     const role = bound && holder.startsWith('User ') && index.role(namespace, bound.binding.model.roleRef.name)
     const annotation = role && readBucketAnnotation(role.object, names.annotation)
     if (!annotation) return []
@@ -54,7 +54,9 @@ export function listBucketGrants(
       return patterns.length > 0 ? { holder, namespace, resource, patterns, isUnknown, suspects } : []
     })
   })
-  return distinctBy(grants, ({ namespace, resource, patterns }) => JSON.stringify([namespace, resource, patterns]))
+  return distinctBy(bucketGrants, ({ namespace, resource, patterns }) =>
+    JSON.stringify([namespace, resource, patterns]),
+  )
 }
 
 const patternsIn = (bucketGrants: readonly BucketGrant[], namespace: string, resource: string): string[] => [
@@ -90,18 +92,18 @@ interface Writer {
 
 /** The buckets that only `writer` can write, without those that `bucketsOfPermission` shows with a changed permission. */
 export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group }: BucketNames) =>
-  writer.bucketGrants.flatMap(({ holder, resource, patterns, suspects, ...grant }) =>
-    writer.grants.flatMap(holding => {
-      const namespace = holding.namespace || grant.namespace
-      if (!appliesInNamespace(grant, namespace)) return []
+  writer.bucketGrants.flatMap(({ holder, resource, patterns, suspects, ...bucketGrant }) =>
+    writer.grants.flatMap(grant => {
+      const namespace = grant.namespace || bucketGrant.namespace
+      if (!appliesInNamespace(bucketGrant, namespace)) return []
       const old = patternsIn(otherWriter.bucketGrants, namespace, resource)
       const fresh = patterns.filter(
         grantedPattern => !old.some(pattern => bucketPatternCovers(pattern, grantedPattern)),
       )
-      const isNarrower = namespace !== holding.namespace
+      const isNarrower = namespace !== grant.namespace
       if (fresh.length === 0 && !isNarrower) return []
       const others = rulesOfGrants(otherWriter.grants.filter(otherGrant => appliesInNamespace(otherGrant, namespace)))
-      return writesOf(holding, group, resource).flatMap(({ rule, effective }) => {
+      return writesOf(grant, group, resource).flatMap(({ rule, effective }) => {
         const isNew = findUncoveredPermissions(toPolicyRule(rule), namespace, others).length > 0
         const wantedFor = (bucket: string) =>
           writer.wantedBuckets.flatMap(({ write, rule }) =>
@@ -110,9 +112,9 @@ export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group 
         const buckets = (isNew ? (isNarrower ? patterns : []) : fresh).filter(
           bucket => findUncoveredPermissions(toPolicyRule(rule), namespace, wantedFor(bucket)).length > 0,
         )
-        const dependsOn = grant.isUnknown ? [FILLED_IN.on] : []
+        const dependsOn = bucketGrant.isUnknown ? [FILLED_IN.on] : []
         return buckets.length > 0
-          ? { grant: { ...holding, holder, namespace }, effective, rule, buckets, dependsOn, suspects }
+          ? { grant: { ...grant, holder, namespace }, effective, rule, buckets, dependsOn, suspects }
           : []
       })
     }),
