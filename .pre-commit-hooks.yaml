@@ -1,7 +1,7 @@
 - id: whichrule
   name: whichrule
   description: Check Kubernetes audit policies, NetworkPolicies, RBAC roles and CSIDrivers.
-  entry: npx --yes whichrule@1.0.0 check
+  entry: npx --yes whichrule@0.1.0 check
   language: system
   # Manifests, their templates, and the definitions of Helm.
   files: '\.(tpl|(ya?ml|json)(\.(j2|tmpl|gotmpl|template))?)$'

@@ -24,7 +24,7 @@ inputs:
     default: ""
   package:
     description: The npm package to run.
-    default: whichrule@1.0.0
+    default: whichrule@0.1.0
 runs:
   using: composite
   steps:

@@ -7,8 +7,8 @@ import { notify } from './notifications.ts'
 type FileEdits = Omit<EditedFile, 'after'>
 
 /**
- * One edit, so that one undo reverts it. Manifests stay unsaved, and the server gets them as open files. Go files are saved,
- * because the server would otherwise report the markers that were just repaired or added.
+ * Applies the edits as one undo step, and returns false if a file has changed since they were computed. Manifests stay
+ * unsaved. Go files are saved, because the server only reads them from disk.
  */
 export async function applyEditsInWorkspace(files: readonly FileEdits[]): Promise<boolean> {
   const documents = await Promise.all(files.map(({ uri }) => openIfExists(uri)))
@@ -25,7 +25,7 @@ export async function applyEditsInWorkspace(files: readonly FileEdits[]): Promis
   return true
 }
 
-/** VS Code gives all lines of a file the same break. */
+/** Compares a document with a text. Line endings are ignored, because VS Code normalizes them. */
 export const hasDocumentText = (document: TextDocument | undefined, text: string | undefined): boolean =>
   document?.getText().replaceAll('\r', '') === text?.replaceAll('\r', '')
 

@@ -3,12 +3,18 @@ import { configurationUriIn } from '../../server/src/lsp/files/shared-uris.ts'
 import { isGoDocument, LANGUAGES } from './languages.ts'
 import { notify } from './notifications.ts'
 
-/** Where a command asks its question: in a visible manifest or Go file, or else in a folder of the workspace. */
+/**
+ * Returns the URI that gives a query its context: a visible manifest or Go file, or else a workspace folder's
+ * .whichrule.yaml.
+ */
 export async function findAskedUri(): Promise<string | undefined> {
   return findVisibleUri() ?? (await chooseFolderUri(window.activeTextEditor?.document.uri))
 }
 
-/** A text from a terminal or a log is about the folder that it comes from, whichever manifest is open next to it. */
+/**
+ * Returns the context URI for text from a terminal or log. That is its workspace folder, regardless of any open
+ * manifest.
+ */
 export async function findUriNear(origin: Uri | undefined): Promise<string | undefined> {
   return workspace.workspaceFolders?.length ? await chooseFolderUri(origin) : await findAskedUri()
 }

@@ -1,6 +1,6 @@
 /**
- * The text of a snippet that ends in its only tab stop, a choice, without the choice. After a word of a choice was typed in
- * full, Enter would still accept it instead of starting a new line. Suggestions of the same words end with the last letter.
+ * Strips the trailing choice from a snippet whose only tab stop is that choice, so that normal completion can replace
+ * it. A choice stays open after a word is fully typed, and would swallow Enter.
  */
 export const snippetTextBeforeChoice = (snippet: string): string | undefined =>
   /^([^$\\]*)\$\{1\|[^$}]*\|\}$/.exec(snippet)?.[1]

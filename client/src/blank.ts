@@ -1,7 +1,7 @@
 /** A line without content: empty, a comment, or the end of the previous document. */
-const SAYS_NOTHING = /^\s*(?:#.*|---\s*|\.\.\.\s*|%.*)?$/
+const BLANK_LINE = /^\s*(?:#.*|---\s*|\.\.\.\s*|%.*)?$/
 
-/** Whether a YAML document starts at this line, and contains at most the beginning of one of the words. */
+/** Checks whether the YAML document around a line is empty, apart from a prefix of one of `words` on that line. */
 export function isBlankDocumentAt(lines: readonly string[], line: number, words: readonly string[]): boolean {
   const typed = (lines[line] ?? '').toLowerCase()
   if (!words.some(word => word.startsWith(typed))) return false
@@ -9,7 +9,7 @@ export function isBlankDocumentAt(lines: readonly string[], line: number, words:
   const after = lines.slice(line + 1)
   const start = before.findLastIndex(isDocumentStart) + 1
   const end = after.findIndex(isDocumentStart)
-  return [...before.slice(start), ...(end < 0 ? after : after.slice(0, end))].every(text => SAYS_NOTHING.test(text))
+  return [...before.slice(start), ...(end < 0 ? after : after.slice(0, end))].every(text => BLANK_LINE.test(text))
 }
 
 const isDocumentStart = (text: string): boolean => /^---(?:\s|$)/.test(text)

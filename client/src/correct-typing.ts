@@ -31,7 +31,10 @@ async function alignDash(document: TextDocument, line: number): Promise<void> {
   })
 }
 
-/** VS Code itself only asks for it if the setting editor.formatOnType is on. */
+/**
+ * Asks the server to re-indent a key after its colon is typed. VS Code only sends that request if editor.formatOnType
+ * is enabled.
+ */
 async function requestKeyAlignment(
   server: Server,
   document: TextDocument,
@@ -60,6 +63,7 @@ type Correction = [from: number, to: number, text: string]
 /** The edit fails if the next key is pressed before VS Code receives it. */
 const TRIES = 5
 
+/** Applies a correction to a line, and retries if a keystroke interferes. Returns whether it was applied. */
 async function correct(
   document: TextDocument,
   line: number,

@@ -29,9 +29,9 @@ import { provideWalkthroughFiles } from './walkthrough/files.ts'
 import { offerWalkthrough } from './walkthrough/steps.ts'
 
 /** The part of the extension that is the same in Node and in a browser. */
-export function activateExtension(context: ExtensionContext, door: ServerLauncher): void {
+export function activateExtension(context: ExtensionContext, launcher: ServerLauncher): void {
   const { diagnosticCollectionProvider } = coexistWithYamlExtension(context, rulePageUri)
-  const server = createServerHandle(context, door, {
+  const server = createServerHandle(context, launcher, {
     documentSelector: selector,
     diagnosticCollectionProvider,
     middleware: {
@@ -50,14 +50,14 @@ export function activateExtension(context: ExtensionContext, door: ServerLaunche
   registerMarkerFixes(context, server)
   registerPermissionCommands(context, server)
   offerWorkspaceCheck(context, server)
-  registerCoverageCommand(context, server, policies, door.runsPrograms)
-  if (door.runsPrograms) registerAuditLogCommand(context, server, policies)
+  registerCoverageCommand(context, server, policies, launcher.runsPrograms)
+  if (launcher.runsPrograms) registerAuditLogCommand(context, server, policies)
   registerReachCommand(context, server)
   const walkthroughFiles = provideWalkthroughFiles(context)
   offerWalkthrough(context, server, walkthroughFiles)
   registerDiffCommand(context, server, sendBaselines(context, server, walkthroughFiles))
   registerTargetCommands(context, server, policies)
-  registerDownloadCommand(context, server, door.runsPrograms)
+  registerDownloadCommand(context, server, launcher.runsPrograms)
   const templates = registerTemplateCompletions(snippetFilesOfExtension(context))
   const activated = () => {
     templates.dispose()

@@ -12,7 +12,10 @@ import {
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
 import { findChartFolders, isArchive, maxBytesForFile } from '../../server/src/lsp/files/file-kinds.ts'
 
-/** What the server asks about files that it cannot read itself. Files are named by URI. */
+/**
+ * File access on behalf of a server that cannot read the workspace itself, as in a browser. Files are identified by
+ * URI.
+ */
 export interface Files {
   /** Files that may be manifests, and then Go files and the other files of charts. If there are too many, the server tells the user. */
   list(): Promise<string[]>
@@ -23,8 +26,8 @@ export interface Files {
 /** The editor's file access. */
 export interface FileAccess {
   /**
-   * Up to this many files of the workspace, without those that the settings exclude. Without search: none, or no
-   * answer.
+   * Finds up to `most` workspace files, except those that the settings exclude. On a file system without search, it
+   * returns nothing or never resolves.
    */
   find(include: string, exclude: string, most?: number): Promise<string[]>
   folders(): string[]
@@ -33,10 +36,13 @@ export interface FileAccess {
   read(uri: string): Promise<Uint8Array>
 }
 
-/** `patience`: how long the search can take, in milliseconds. */
-export const createWorkspaceFiles = (access: FileAccess, patience = 3000): Files => ({
+/**
+ * Creates the file provider. It falls back to a directory walk if the search finds nothing within `timeoutMs`
+ * milliseconds.
+ */
+export const createWorkspaceFiles = (access: FileAccess, timeoutMs = 3000): Files => ({
   async list() {
-    const searched = await search(access, patience)
+    const searched = await search(access, timeoutMs)
     const uris =
       searched.length > 0
         ? searched
@@ -57,11 +63,11 @@ export const createWorkspaceFiles = (access: FileAccess, patience = 3000): Files
   },
 })
 
-/** Go files have their own search, so that they take no room from the manifests. */
-async function search(access: FileAccess, patience: number): Promise<string[]> {
+/** Searches for manifests and Go files separately, so that Go files do not count toward the manifest limit. */
+async function search(access: FileAccess, timeoutMs: number): Promise<string[]> {
   const searches = [searchManifests(access), access.find(GO_FILES_GLOB, '**/{node_modules,vendor}/**')]
   const [manifests = [], goFiles = []] = await Promise.all(
-    searches.map(searching => Promise.race([searching.catch(() => []), nothingAfter(patience)])),
+    searches.map(searching => Promise.race([searching.catch(() => []), nothingAfter(timeoutMs)])),
   )
   return manifests.length > 0 ? [...manifests, ...goFiles] : []
 }

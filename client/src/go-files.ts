@@ -15,10 +15,13 @@ import { applyEditsInWorkspace, hasDocumentText } from './apply-files.ts'
 import { isGoDocument } from './languages.ts'
 import type { Server } from './server.ts'
 
-/** The protocol's own value for a changed file would load the language client before it is needed. */
+/** FileChangeType.Changed. Importing it would load the language client before it is needed. */
 const CHANGED = 2
 
-/** The file watcher also reports a saved file, but it starts late, and a setting can exclude folders from it. */
+/**
+ * Notifies the server of saved Go files. The file watcher is not enough: it starts late, and a setting can exclude
+ * folders from it.
+ */
 export function reportSavedGoFiles(context: ExtensionContext, server: Server): void {
   context.subscriptions.push(
     workspace.onDidSaveTextDocument(document => {

@@ -8,8 +8,8 @@ const ICONS: Readonly<Record<string, string>> = {
 }
 
 /**
- * Adds the icon to a lens's title. Each line starts with "Explain match", so a summary that asks a question gets this
- * action, which is its tooltip, in front. The other lenses have no room for theirs.
+ * Adds the icon to a lens's title. A summary lens that runs Explain Match also gets that name as a prefix, so that
+ * every lens line starts with it. Other lenses have no room for their action's name.
  */
 export function decorateLensTitle({ command, title, tooltip = title }: Command): string {
   const needsAction = command === 'whichrule.explain' && tooltip !== title

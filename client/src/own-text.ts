@@ -26,8 +26,8 @@ const WORDS = [
 /** A rule's level, in a policy whose header is missing or misspelled. */
 const LEVEL = /\blevel["']?[ \t]*:[ \t]*["']?(?:None|Metadata|Request)/i
 
-/** The last document only contains its apiVersion, so the author needs the values now. */
-const BEGUN = /(?:^|\n---[^\n]*\n)(?:[ \t]*(?:#[^\n]*)?\n)*apiVersion:[^\r\n]*[\r\n]*$/
+/** Matches a last document that only has an apiVersion line. The server has to start then, to complete the value. */
+const ONLY_API_VERSION = /(?:^|\n---[^\n]*\n)(?:[ \t]*(?:#[^\n]*)?\n)*apiVersion:[^\r\n]*[\r\n]*$/
 
 /**
  * Whether a file may contain a supported object, or belongs to a chart, or is a configuration file. The check is fast and rather too broad
@@ -38,4 +38,4 @@ export const shouldStartServer = (path: string, text: string): boolean =>
   text.includes('.Values.') ||
   WORDS.some(word => text.includes(word)) ||
   LEVEL.test(text) ||
-  BEGUN.test(text)
+  ONLY_API_VERSION.test(text)

@@ -18,16 +18,17 @@ export interface Policies {
 }
 
 /**
- * After changes to settings and configuration files, asks a moment later, because the server has to be notified first.
+ * The delay in milliseconds before refreshing after a settings or configuration change, so that the server sees the
+ * change first.
  */
-const SETTLED = 300
+const SETTINGS_DELAY_MS = 300
 
 /** Keeps track of the active file's contents, and sets the context keys for menus and views. */
 export function watchPolicies(context: ExtensionContext, server: Server): Policies {
   const changed = new EventEmitter<void>()
   let active: Policy | undefined
 
-  const look = serializeRuns(async () => {
+  const refresh = serializeRuns(async () => {
     const document = window.activeTextEditor?.document
     const supported = document !== undefined && isSentToServer(document) && document.uri.scheme !== DOWNLOAD_SCHEME
     const info = supported
@@ -49,25 +50,25 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
     kinds = now
   }
 
-  const lookSettled = () => setTimeout(look, SETTLED)
+  const refreshAfterDelay = () => setTimeout(refresh, SETTINGS_DELAY_MS)
   const files = workspace.createFileSystemWatcher('**/.whichrule.yaml')
 
   context.subscriptions.push(
     changed,
     files,
-    files.onDidChange(lookSettled),
-    files.onDidCreate(lookSettled),
-    files.onDidDelete(lookSettled),
-    server.onDidStart(look),
-    window.onDidChangeActiveTextEditor(look),
+    files.onDidChange(refreshAfterDelay),
+    files.onDidCreate(refreshAfterDelay),
+    files.onDidDelete(refreshAfterDelay),
+    server.onDidStart(refresh),
+    window.onDidChangeActiveTextEditor(refresh),
     workspace.onDidChangeTextDocument(({ document }) => {
-      if (document === window.activeTextEditor?.document) look()
+      if (document === window.activeTextEditor?.document) refresh()
     }),
     workspace.onDidChangeConfiguration(event => {
-      if (event.affectsConfiguration('whichrule')) lookSettled()
+      if (event.affectsConfiguration('whichrule')) refreshAfterDelay()
     }),
   )
-  look()
+  refresh()
   return {
     get active() {
       return active

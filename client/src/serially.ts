@@ -1,4 +1,4 @@
-/** Runs work one at a time. If it is requested while it runs, it runs once more afterwards. */
+/** Wraps `work` so that runs never overlap. Calls during a run are coalesced into one further run. */
 export function serializeRuns(work: () => Promise<void>): () => Promise<void> {
   let running: Promise<void> | undefined
   let again = false

@@ -35,7 +35,7 @@ export interface Server {
   /** Starts the server if it is not running. */
   start(): Promise<void>
   restart(): Promise<void>
-  /** undefined: the server is not running, or could not answer. */
+  /** Sends a request. Returns undefined if the server is not running or the request fails. */
   ask<R>(method: string, params: object, token?: CancellationToken): Promise<R | undefined>
   /** For a request that reports its progress. A failure is written to the output. */
   askWithProgress<R>(
@@ -44,11 +44,13 @@ export interface Server {
     token: CancellationToken,
     report: (message: string) => void,
   ): Promise<R | undefined>
-  /** Helm, kubectl and Git would contact the servers that the files name, so the user has to trust these. */
+  /**
+   * Downloads need Node and a trusted workspace, because Helm, kubectl and Git contact the servers that the files name.
+   */
   canDownload(): boolean
   /** The URI at which the editor opens a file that the server names. */
   uriOf(serverUri: string): Uri
-  /** Has no effect while the server is not running. */
+  /** Sends a notification, unless the server is not running. */
   tell(method: string, params: object): Promise<void>
   /** The server has started or restarted. */
   readonly onDidStart: Event<void>
@@ -61,9 +63,10 @@ export interface Server {
 
 const LEVEL_BY_MESSAGE_TYPE: Readonly<Record<number, NotificationLevel>> = { 1: 'error', 2: 'warning' }
 
+/** Wraps the language client, which is only loaded and started on the first call of `start`. */
 export function createServerHandle(
   context: ExtensionContext,
-  door: ServerLauncher,
+  launcher: ServerLauncher,
   options: LanguageClientOptions,
 ): Server {
   const started = new EventEmitter<void>()
@@ -75,10 +78,10 @@ export function createServerHandle(
 
   const launch = async (): Promise<RunningServer | undefined> => {
     output ??= window.createOutputChannel('Whichrule', { log: true })
-    const files = !(workspace.workspaceFolders ?? []).every(({ uri }) => door.reads(uri))
+    const files = !(workspace.workspaceFolders ?? []).every(({ uri }) => launcher.reads(uri))
     const channels = { outputChannel: output, traceOutputChannel: output }
     const uriConverters = { code2Protocol: String, protocol2Code: uriOf }
-    const running = await door.open({
+    const running = await launcher.open({
       ...options,
       ...channels,
       uriConverters,
@@ -139,7 +142,7 @@ export function createServerHandle(
       const client = (await server)?.client
       return client?.isRunning() ? await requestWithProgress<R>(client, method, params, token, report) : undefined
     },
-    canDownload: () => door.runsPrograms && workspace.isTrusted,
+    canDownload: () => launcher.runsPrograms && workspace.isTrusted,
     uriOf,
     tell: async (method, params) => {
       const client = (await server)?.client
@@ -160,7 +163,7 @@ async function requestWithProgress<R>(
   report: (message: string) => void,
 ): Promise<R | undefined> {
   const workDoneToken = crypto.randomUUID()
-  // The protocol's own value for this type would load the language client before it is needed.
+  // Importing the real progress type would load the language client before it is needed.
   const type = {} as ProgressType<{ message?: string }>
   const progress = client.onProgress(type, workDoneToken, ({ message }) => {
     if (message !== undefined) report(message)

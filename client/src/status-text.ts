@@ -1,6 +1,6 @@
 import type { DocumentInfo } from '../../server/src/lsp/protocol.ts'
 
-/** "Audit policy · Kubernetes 1.36", "2 audit policies · Kubernetes 1.33-1.36" */
+/** "Audit policy · Kubernetes 1.36", "Audit policy (2) · Kubernetes 1.33-1.36" */
 export function formatLanguageStatus({ objects, kubernetesVersion, newerVersion }: DocumentInfo): string {
   const titles = [...new Set(objects.map(({ title }) => title))]
   const what = titles.map(title => counted(title, objects.filter(object => object.title === title).length))

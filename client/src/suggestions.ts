@@ -25,9 +25,9 @@ const hasNext = (item: CompletionItem & { data?: { hasNext?: true } }): boolean 
 const lineAt = (document: TextDocument, { line }: Position): string => document.getText(new Range(line, 0, line + 1, 0))
 
 /**
- * A suggestion that never matches the typed text. Without any, VS Code suggests words from the open files, and the next
- * Enter would replace a new name by one of them. It also does not ask again for what was typed while it waited, even if
- * the empty list is incomplete. `line` is the text at the time of the request.
+ * Returns a dummy suggestion that never matches, to work around two VS Code behaviors for empty lists. It falls back to
+ * words from the open files, so Enter would replace a new name. It also does not ask again for text typed during the
+ * request, even if the list is incomplete. `line` is the text at the time of the request.
  */
 function placeholder(document: TextDocument, position: Position, line: string): CompletionList {
   const [typed = ''] = /\S*$/.exec(line.slice(0, position.character)) ?? []

@@ -17,11 +17,11 @@ interface Snippet {
   description: string
   body: string[]
   isFileTemplate?: boolean
-  /** Words that offer it, in addition to its kind and the name of its file. */
+  /** Trigger words, in addition to the snippet's kind and file name. */
   keywords?: string[]
 }
 
-/** A whole object, and the words that offer it: "network-policy", "networkpolicy". */
+/** A snippet for a whole object, with its trigger words: "network-policy", "networkpolicy". */
 interface SnippetTemplate extends Snippet {
   name: string
   words: string[]
@@ -51,7 +51,7 @@ export function registerTemplateCompletions(files: SnippetFiles): Disposable {
   })
 }
 
-/** The text that may have been typed for it. */
+/** Matches a line that can be the start of a trigger word. */
 const WORD = /^[a-z-]*$/
 
 const FIRST_KEY = 'apiVersion'

@@ -1,6 +1,6 @@
 /**
- * The column to which the first dashes of a line have to move, if YAML does not allow them where they are: a new line is in
- * the column of the item's keys, but the next item begins below the dash, and "---" in column 0.
+ * Returns the column to move a just-typed "-" or "---" to, or undefined if it is valid where it is. Auto-indent puts a
+ * new line under the item's keys, but the next item belongs under the previous dash, and "---" in column 0.
  */
 export function correctedDashColumn(lineAt: (line: number) => string, line: number): number | undefined {
   const [, spaces = '', dash] = /^( +)(---|-)(?= |$)/.exec(lineAt(line)) ?? []
@@ -47,8 +47,8 @@ interface NewLine {
 const OPEN_KEY = /[^\s#-][^#]*:(?:\s+[|>][-+\d]*)?\s*(?:#.*)?$/.source
 
 /**
- * The content of a key is below it, and the next key of an item is below its first one, not below its dash. VS Code itself
- * repeats the indentation in YAML files.
+ * The auto-indent rules for Enter: indent after a key without a value, and align with a list item's first key instead
+ * of its dash. VS Code itself only repeats the previous indentation in YAML.
  */
 export const NEW_LINES: readonly NewLine[] = [
   { after: new RegExp(`^\\s*- +${OPEN_KEY}`), more: '    ' },

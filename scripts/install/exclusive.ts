@@ -5,8 +5,8 @@ const BEAT = 1_000
 const DEAD_AFTER = 15_000
 
 /**
- * Does the work while no other process does the same, because test files run in parallel and each needs VS Code. The
- * lock is a folder whose time is updated while its owner runs, so that a lock from a killed process is taken over.
+ * Runs `work` under a lock across processes, because test files run in parallel and each needs VS Code. The lock is a
+ * folder whose modification time the owner refreshes, so that a stale lock of a killed process can be taken over.
  */
 export async function exclusively<T>(lock: string, work: () => Promise<T>): Promise<T> {
   while (!created(lock)) {

@@ -1,6 +1,6 @@
 /**
- * The library's face: what `import … from 'whichrule'` gives. The language server, the command line and the case tables
- * all use these functions. Everything is pure and synchronous; nothing throws on a user's text.
+ * The public API of the 'whichrule' package. All functions are pure and synchronous, and none throws on invalid user
+ * text.
  */
 export type * from './api/allow.ts'
 export type * from './api/audit-policy-file.ts'

@@ -10,18 +10,18 @@ import { createNodeLogReader } from './lsp/node/node-logs.ts'
 import { serveLanguageClient } from './lsp/serve.ts'
 import { downloadCacheFolder } from './node/download/cache.ts'
 
-/** The scope of the Worker. */
+/** The global scope of the Web Worker. */
 declare const self: ConstructorParameters<typeof BrowserMessageReader>[0]
 
 async function serveInNode(): Promise<void> {
-  // The words of the command line say how to talk: --stdio, --node-ipc, --socket or --pipe.
-  readTransport(process)
+  // The command-line arguments select the transport: --stdio, --node-ipc, --socket or --pipe.
+  validateArguments(process)
   const { createConnection, StreamMessageReader } = await import('vscode-languageserver/node')
-  if (process.argv.includes('--stdio')) endAtBrokenHeader(StreamMessageReader)
+  if (process.argv.includes('--stdio')) exitOnInvalidHeader(StreamMessageReader)
   const connection = createConnection(connectionOptions)
   const reportConfiguration = (problem: string): void => {
     connection.console.warn(problem)
-    // Without the name of the file, since editors make links of some texts.
+    // The message omits the file's path, because editors render some text in messages as links.
     const message =
       'Whichrule cannot read a .whichrule.yaml, so its settings have no effect. The log says which and why.'
     void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
@@ -34,10 +34,11 @@ async function serveInNode(): Promise<void> {
 }
 
 /**
- * Without the length of a message, no later one can be found. The connection ignores that and waits forever, so a second
- * reader looks at the headers. Editors restart a server that has ended.
+ * Exits the process when a message has no valid Content-Length header, so that the editor restarts the server. The
+ * stream cannot be resynchronized after that, but the LSP connection ignores the error and waits forever. A second
+ * reader therefore watches the headers.
  */
-function endAtBrokenHeader(Reader: typeof StreamMessageReader): void {
+function exitOnInvalidHeader(Reader: typeof StreamMessageReader): void {
   const reader = new Reader(process.stdin, {
     contentTypeDecoder: { name: 'none', decode: async () => ({ jsonrpc: '' }) },
   })
@@ -66,7 +67,7 @@ It is started by an editor, and communicates with it over ${TRANSPORTS}.
 `
 
 /** Ends the process if the arguments ask for help or the version, or are invalid. */
-function readTransport(server: NodeJS.Process): void {
+function validateArguments(server: NodeJS.Process): void {
   const words = server.argv.slice(2)
   if (words.includes('--version')) {
     server.stdout.write(`${manifest.version}\n`)
@@ -84,6 +85,6 @@ function readTransport(server: NodeJS.Process): void {
 
 const isTransport = (word: string): boolean => /^--(?:stdio|node-ipc|socket|pipe)(?:=|$)/.test(word)
 
-// One bundle runs in Node and in a browser's Worker, because nearly all of it is the same.
+// The same bundle runs in Node and in a Web Worker, because they share nearly all code.
 if (typeof process === 'undefined') void serveInWorker()
 else void serveInNode()

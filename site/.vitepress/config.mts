@@ -25,7 +25,7 @@ const SECTIONS = {
     CSIDrivers: 'csi-drivers',
   },
   Editors: { 'VS Code': 'vscode', Navigation: 'navigation', 'Other editors': 'editors' },
-  Background: { 'How it works': 'how-it-works', Performance: 'performance', Security: 'security' },
+  Background: { 'How it works': 'how-it-works', Measurements: 'measurements', Security: 'security' },
 }
 
 // With a target, the link leaves the pages that VitePress knows.

@@ -8,7 +8,7 @@ import type { Position, Problem, Range } from '../../server/src/index.ts'
 
 const setMarks = StateEffect.define<DecorationSet>()
 
-/** The rules that decide, and the notes. They move with the text until there is a new answer. */
+/** Decorations for the deciding rules and the notes. They follow edits until a new answer replaces them. */
 const marks = StateField.define({
   create: () => Decoration.none,
   update: (old, { effects, changes }) => effects.find(one => one.is(setMarks))?.value ?? old.map(changes),

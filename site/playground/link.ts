@@ -1,4 +1,4 @@
-/** What a link shares. It is in the fragment, which browsers do not send to the server. */
+/** The state in a shared link. It is stored in the URL fragment, which browsers do not send to the server. */
 export interface Question {
   text: string
   request: string

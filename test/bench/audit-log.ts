@@ -5,13 +5,13 @@ import { root } from '../../scripts/paths.ts'
 import { acceptAuditPolicy, findAuditPolicy } from '../../server/src/features/query/coverage.ts'
 import { buildAuditLogQuery } from '../../server/src/node/audit-log/sql.ts'
 import { openEngine } from '../install/sql-engines.ts'
-import { type Random, randomFrom } from '../random.ts'
+import { type Random, randomFrom } from '../support/random.ts'
 import { COMMAND, measure, type ProgramFigures } from './programs.ts'
 
 const SIZE = 500_000_000
 const POLICY = `${root}/examples/audit-policies/documentation-policy.yaml`
 
-/** The events of a log by rule, next to the least that reading the same lines can take. */
+/** Measures counting an audit log's events by rule, compared with only parsing its lines. */
 export async function logFigures(): Promise<ProgramFigures[]> {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-bench-'))
   const log = join(folder, 'audit.log')

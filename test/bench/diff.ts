@@ -26,7 +26,7 @@ spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
 `,
 })
 
-/** Each has a workload, a NetworkPolicy, a Role and a RoleBinding. */
+/** Generated applications, each with a workload, a NetworkPolicy, a Role and a RoleBinding. */
 export const APPLICATIONS = Array.from({ length: 1000 }, (_, i) => ({
   ...application(i),
   text: application(i).text + access(i),

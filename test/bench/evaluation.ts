@@ -1,6 +1,6 @@
 import { compileAuditPolicy, type Evaluate } from '../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
 import type { ApiRequest } from '../../server/src/api/request.ts'
-import { type Random, randomFrom } from '../random.ts'
+import { type Random, randomFrom } from '../support/random.ts'
 import { policyOf, type RuleLiteral } from '../unit/audit-policy/policy-of.ts'
 
 export interface EvaluationFigures {

@@ -1,6 +1,6 @@
 /**
- * The yardstick: a language server that parses the whole text with the package `yaml` and checks it with the compiled
- * schema after each edit, and can do nothing else.
+ * The benchmark's baseline: a minimal language server. After each edit, it parses the whole file with the `yaml`
+ * package and validates it against the compiled schema.
  */
 import { createConnection, type Diagnostic, ProposedFeatures, TextDocumentSyncKind } from 'vscode-languageserver/node'
 import { isMap, isSeq, LineCounter, type Node, parseDocument } from 'yaml'

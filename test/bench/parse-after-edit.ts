@@ -1,7 +1,7 @@
 import { parseAllDocuments } from 'yaml'
 import { parseStream } from '../../server/src/yaml/stream.ts'
 
-/** Milliseconds of CPU time in one run: a keystroke in the middle, and what reading the whole text again costs. */
+/** CPU milliseconds for an incremental parse after a keystroke in the middle of a file, and for a full parse. */
 export interface ParseFigures {
   documents: number
   kibibytes: number

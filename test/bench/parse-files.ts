@@ -1,4 +1,4 @@
-/** The yardstick for a repository: a program that only parses its YAML and JSON files. It prints its ms of CPU for that. */
+/** The baseline for repository benchmarks: only parses the YAML and JSON files, and prints the CPU milliseconds. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseStream } from '../../server/src/yaml/stream.ts'

@@ -1,4 +1,4 @@
-/** The yardstick for reading logs: JSON.parse for each line of a file on all cores, and nothing else. */
+/** The baseline for audit log benchmarks: only calls JSON.parse for each line of a file, on all cores. */
 import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { isMainThread, Worker, workerData } from 'node:worker_threads'

@@ -1,4 +1,4 @@
-/** What the commands and the editor cost in a whole repository, next to parsing its files. */
+/** Measures commands and editor features on a whole repository, compared with only parsing its files. */
 import assert from 'node:assert/strict'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { root } from '../../scripts/paths.ts'
-import { ENVIRONMENT } from '../cli/run-scenario.ts'
+import { ENVIRONMENT } from '../support/cli/run-scenario.ts'
 import { median, SERVERS, toggle } from './keystrokes.ts'
 import { COMMAND, cpuTimeOfPrograms } from './programs.ts'
 import { chartCollection, fluxTree, type Repository } from './repository-files.ts'

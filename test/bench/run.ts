@@ -1,6 +1,6 @@
 /**
- * Prints what Whichrule costs, next to other programs that do the same or less. The rows of a table are measured one after
- * the other, so compare them with each other, not with those of another run. Needs Linux and `npm run build`.
+ * Runs the benchmarks, and prints Whichrule's times next to those of baseline programs. Compare rows only within one
+ * run. Needs Linux and `npm run build`.
  */
 
 import { installedPackage } from '../install/npm-packages.ts'

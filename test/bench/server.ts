@@ -11,7 +11,7 @@ import {
   StreamMessageWriter,
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node'
-import { VSCODE } from '../lsp/client.ts'
+import { VSCODE } from '../support/lsp/client.ts'
 
 /** A language server in its own process. Times are milliseconds of CPU in all its threads, until it is idle again. */
 export interface MeasuredServer {

@@ -1,4 +1,7 @@
-/** Writes of roles and bindings with the answers of kube-apiserver 1.34. The cluster test asks it again. */
+/**
+ * Requests that write roles and bindings, with the responses of kube-apiserver 1.34. The cluster tests verify these
+ * responses.
+ */
 import type { GrantedRule } from '../../server/src/api/request.ts'
 
 const RBAC = 'rbac.authorization.k8s.io'

@@ -4,8 +4,8 @@ import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, symlinkSync, 
 import { test } from 'vitest'
 import { parse } from 'yaml'
 import { root } from '../../scripts/paths.ts'
-import { packageChart } from '../chart-archive.ts'
-import { helmRelease } from '../remote-manifests.ts'
+import { packageChart } from '../support/chart-archive.ts'
+import { helmRelease } from '../support/remote-manifests.ts'
 import { COMMAND_STEPS, createRunner, type PullRequest, RUNNER_TEMP, type Runner, SUMMARY } from './action-runner.ts'
 import { FIXED, POLICY } from './workspace.ts'
 

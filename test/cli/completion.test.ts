@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { test } from 'vitest'
-import { folderWith, runWith } from '../unit/cli/in-process.ts'
+import { folderWith, runWith } from '../support/cli/in-process.ts'
 
 /** Each driver prints the completions of $LINE. */
 const DRIVERS = {

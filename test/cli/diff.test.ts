@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { runScenario } from './run-scenario.ts'
-import { parseScenario } from './scenario.ts'
+import { runScenario } from '../support/cli/run-scenario.ts'
+import { parseScenario } from '../support/cli/scenario.ts'
 
 const rbac = (verb: string) => `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

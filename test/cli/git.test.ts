@@ -1,11 +1,11 @@
-/** Git repositories from an unknown source, and those that cannot give a baseline. */
+/** Tests untrusted Git repositories, and repositories that cannot provide a baseline. */
 import assert from 'node:assert/strict'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, test } from 'vitest'
-import { CLI } from './run-scenario.ts'
+import { CLI } from '../support/cli/run-scenario.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-git-'))
 afterAll(() => rmSync(folder, { recursive: true }))

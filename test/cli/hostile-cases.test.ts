@@ -1,9 +1,9 @@
-/** The cases with hostile files also run in a process of their own, because only that can have a limit on time and memory. */
+/** Runs the cases with hostile files in a separate process, so that time and memory limits can be enforced. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { test } from 'vitest'
-import { type CommandResult, listCases, runCase } from './run-case.ts'
-import { CLI, ENVIRONMENT } from './run-scenario.ts'
+import { type CommandResult, listCases, runCase } from '../support/cli/run-case.ts'
+import { CLI, ENVIRONMENT } from '../support/cli/run-scenario.ts'
 
 const TIME_LIMIT_SECONDS = 60
 const HEAP_MEGABYTES = 512

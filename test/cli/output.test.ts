@@ -2,7 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { POLICY, watchWorkspace } from './workspace.ts'
 
-/** Sets the title of a terminal, begins a sequence in one character, reorders what follows, and forges lines. */
+/**
+ * A file name that injects terminal controls: a title change, a one-character CSI, a right-to-left override and forged
+ * lines.
+ */
 const HOSTILE = 'a\u001b]0;title\u0007\u009b31m\u202e\u2028whichrule: ok\nwhichrule: ok.yaml'
 
 /** Escape sequences of the program's own colors may pass. */

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
-import { ENVIRONMENT } from './run-scenario.ts'
+import { ENVIRONMENT } from '../support/cli/run-scenario.ts'
 
 const SHOWN = /^\$ (whichrule .*examples\/.*)\n[\s\S]*?(?=^\$ |^```$)/gm
 

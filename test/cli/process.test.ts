@@ -4,7 +4,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, test } from 'vitest'
-import { CLI } from './run-scenario.ts'
+import { CLI } from '../support/cli/run-scenario.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { isThorough } from '../amount.ts'
+import { isThorough } from '../support/amount.ts'
 import { FIXED, POLICY, watchWorkspace } from './workspace.ts'
 
 /** The messages on standard error, sorted, and the last line of standard output. */

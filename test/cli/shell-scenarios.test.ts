@@ -1,5 +1,5 @@
-import { runInShell } from './run-scenario.ts'
-import { needsShell } from './scenario.ts'
-import { testScenarios } from './scenario-tests.ts'
+import { runInShell } from '../support/cli/run-scenario.ts'
+import { needsShell } from '../support/cli/scenario.ts'
+import { testScenarios } from '../support/cli/scenario-tests.ts'
 
 testScenarios(needsShell, runInShell)

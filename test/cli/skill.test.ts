@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished, test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
-import { ENVIRONMENT } from './run-scenario.ts'
+import { ENVIRONMENT } from '../support/cli/run-scenario.ts'
 
 const skill = readFileSync(join(root, 'skills/whichrule/SKILL.md'), 'utf8')
 

@@ -1,4 +1,4 @@
-/** The command keeps its compiled code, and never depends on it. */
+/** The command caches its compiled code, and also works if that cache is unusable. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import {
@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, test } from 'vitest'
-import { CLI } from './run-scenario.ts'
+import { CLI } from '../support/cli/run-scenario.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-start-'))
 afterAll(() => rmSync(folder, { recursive: true }))

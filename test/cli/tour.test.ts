@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 
-/** Of the 60 lines of `npm start`, npm prints four, the installation one, and the editor two. */
+/** `npm start` can print 60 lines. npm uses four of them, the installation one, and the editor two. */
 const MAX_LINES = 53
 
 test('npm start shows a problem of each kind, an answer and an edit on one screen', () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { afterAll, beforeAll } from 'vitest'
 import { type AuditOutcome, coverage, explain } from '../../server/src/index.ts'
-import { randomFrom } from '../random.ts'
+import { randomFrom } from '../support/random.ts'
 import { findEventDifferences } from './audit/event-differences.ts'
 import {
   DENIED_SENDER,

@@ -1,8 +1,11 @@
-/** Does kube-apiserver start exactly if Whichrule finds no error in its static pod and the files that this names? */
+/**
+ * Checks that kube-apiserver starts if and only if Whichrule finds no error in its static pod and the files that the
+ * pod references.
+ */
 import assert from 'node:assert/strict'
 import { stringify } from 'yaml'
 import { check, loadAuditPolicy, type SourceText } from '../../server/src/index.ts'
-import { randomFrom } from '../random.ts'
+import { randomFrom } from '../support/random.ts'
 import { type Container, findStartError } from './audit/server-start.ts'
 import {
   listFlagCases,

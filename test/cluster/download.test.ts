@@ -10,10 +10,17 @@ import { command } from '../../scripts/install/command.ts'
 import type { RemoteSource } from '../../server/src/api/download.ts'
 import { cacheEntriesFolder } from '../../server/src/node/download/cache.ts'
 import { downloadRemoteSources } from '../../server/src/node/download/download.ts'
-import { packageChart } from '../chart-archive.ts'
-import { CLI, ENVIRONMENT } from '../cli/run-scenario.ts'
-import { application, documents, grant, helmRelease, kustomization, releaseWithChartRef } from '../remote-manifests.ts'
-import { type Files, folderWith } from '../unit/cli/in-process.ts'
+import { packageChart } from '../support/chart-archive.ts'
+import { type Files, folderWith } from '../support/cli/in-process.ts'
+import { CLI, ENVIRONMENT } from '../support/cli/run-scenario.ts'
+import {
+  application,
+  documents,
+  grant,
+  helmRelease,
+  kustomization,
+  releaseWithChartRef,
+} from '../support/remote-manifests.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
 import { digestOf, type Server, startServer } from './download/server.ts'
 

@@ -1,4 +1,7 @@
-/** kube-apiserver rejects these requests at a second check. Is each of its events answered with what is missing? */
+/**
+ * kube-apiserver rejects these requests in a second authorization check. Explaining each audit event must name the
+ * missing permission.
+ */
 import assert from 'node:assert/strict'
 import { afterAll, beforeAll, test, vi } from 'vitest'
 import { explain } from '../../server/src/index.ts'

@@ -1,13 +1,13 @@
-/** The real Helm prints what the tables in test/unit/helm say. */
+/** Checks the expected output in test/support/helm against the real Helm. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished, test } from 'vitest'
-import { expressionChart, objectsIn, type Texts } from '../unit/helm/charts.ts'
-import { FUNCTIONS, LANGUAGE } from '../unit/helm/expressions.ts'
-import { INSTALLATIONS } from '../unit/helm/installations.ts'
+import { expressionChart, objectsIn, type Texts } from '../support/helm/charts.ts'
+import { FUNCTIONS, LANGUAGE } from '../support/helm/expressions.ts'
+import { INSTALLATIONS } from '../support/helm/installations.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
 
 const PATH = await pathWithRenderers()

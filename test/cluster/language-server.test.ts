@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { afterAll, beforeEach, test, vi } from 'vitest'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import type { SelectResult, TargetOffer } from '../../server/src/lsp/protocol.ts'
-import { startClient, URI } from '../lsp/client.ts'
+import { startClient, URI } from '../support/lsp/client.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
 
 const PATH = await pathWithRenderers()

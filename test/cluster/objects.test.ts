@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { afterAll, beforeAll } from 'vitest'
 import { asServed, check } from '../../server/src/index.ts'
-import { randomFrom } from '../random.ts'
+import { randomFrom } from '../support/random.ts'
 import { compare } from './comparison.ts'
 import { type Cluster, startCluster } from './control-plane/cluster.ts'
 import { kubernetesVersion } from './control-plane/programs.ts'

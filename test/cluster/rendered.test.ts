@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { beforeEach, test, vi } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { CLI } from '../cli/run-scenario.ts'
-import { runWith } from '../unit/cli/in-process.ts'
-import { ask, projects } from '../unit/project-questions.ts'
+import { runWith } from '../support/cli/in-process.ts'
+import { CLI } from '../support/cli/run-scenario.ts'
+import { ask, projects } from '../support/project-questions.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
 
 const PATH = await pathWithRenderers()

@@ -1,4 +1,4 @@
-/** What can be chosen for `npm run test:cluster`, through the environment. */
+/** The environment variables that configure `npm run test:cluster`. */
 import { formatMinor, type Minor, minorOfVersion } from '../../server/src/kubernetes/version.ts'
 
 /** The releases of Kubernetes that conda-forge has, from the oldest that Whichrule supports. */

@@ -1,4 +1,4 @@
-/** Are the tables of resources and default roles those of a new cluster? */
+/** Checks the built-in tables of resources and default roles against a new cluster. */
 import assert from 'node:assert/strict'
 import { afterAll, beforeAll } from 'vitest'
 import resources from '../../server/src/kubernetes/data/resources.json' with { type: 'json' }

@@ -1,8 +1,6 @@
 /**
- * Compares the reading of YAML with that of sigs.k8s.io/yaml itself, on random texts:
- *
- *     npx tsx test/differential/compare.ts [seed] [count]
- *
+ * Compares our YAML parser with sigs.k8s.io/yaml on random inputs:
+ *   npx tsx test/differential/compare.ts [seed] [count]
  * Needs Go and the sources of the library (Debian: golang-go, golang-k8s-sigs-yaml-dev).
  */
 import { spawnSync } from 'node:child_process'

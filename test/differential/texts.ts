@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
-import { randomFrom } from '../random.ts'
+import { randomFrom } from '../support/random.ts'
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8')
 
 const table = (JSON.parse(read('../cases/yaml/go-yaml.json')) as { items: { yaml: string }[] }).items
 const SEEDS = [...table.map(({ yaml }) => yaml), read('../../examples/audit-policies/documentation-policy.yaml')]
 
-/** What is put into texts, or strung together to one. */
+/** YAML fragments that are inserted into inputs, or concatenated to form new inputs. */
 const PIECES = [
   ...[
     'a',

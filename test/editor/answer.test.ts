@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { cpSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
-import { folderWith } from '../unit/cli/in-process.ts'
+import { folderWith } from '../support/cli/in-process.ts'
 import { inWindow } from './in-window.ts'
 import { eventually, type VsCode } from './vscode/index.ts'
 
@@ -119,7 +119,7 @@ test('in a high contrast theme, Apply has the border of the other buttons', asyn
   })
 })
 
-test('a person clicks the value that switches a policy on', async () => {
+test('a person clicks the value that enables a policy', async () => {
   await inWindow({ folder: folderNamed('chart'), file: 'shop/templates/rbac.yaml' }, async code => {
     await code.open('shop/templates/workloads.yaml')
     await ask(code, 'shop-web -> shop-db 80')

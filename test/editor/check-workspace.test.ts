@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
-import { folderWith } from '../unit/cli/in-process.ts'
+import { folderWith } from '../support/cli/in-process.ts'
 import { inWindow } from './in-window.ts'
 import { eventually, type VsCode } from './vscode/index.ts'
 

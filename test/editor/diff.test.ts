@@ -28,7 +28,7 @@ test('a user sees what has changed since the last commit, and goes to the lines 
   })
 })
 
-/** It has no commit yet. */
+/** Creates a Git repository without commits. */
 function createRepository(): string {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-diff-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))

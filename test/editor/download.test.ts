@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { inject, onTestFinished, test, vi } from 'vitest'
-import { folderWith } from '../unit/cli/in-process.ts'
+import { folderWith } from '../support/cli/in-process.ts'
 import { eventually, startVsCode, type VsCode, withWindow } from './vscode/index.ts'
 
 const FIXTURE = fileURLToPath(new URL('remote-chart', import.meta.url))

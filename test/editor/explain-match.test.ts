@@ -25,7 +25,7 @@ test('a person asks which rule matches, and sees why the others do not', async (
   })
 })
 
-/** Texts at line ends, each after the number of its line. */
+/** Returns the end-of-line decorations, each prefixed with its line number. */
 const notes = async (code: VsCode): Promise<string[]> =>
   (await code.lines()).flatMap(({ line, decorations }) => decorations.map(text => `${line} ${text}`))
 

@@ -27,7 +27,7 @@ const rows = async (code: VsCode): Promise<string[]> =>
     ({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`,
   )
 
-/** The comma in the JSON in the block scalar, and nothing else. */
+/** Asserts that only the trailing comma in the embedded JSON is underlined. */
 async function seeWhatIsBroken(code: VsCode): Promise<void> {
   await eventually(async () => assert.deepEqual(await code.underlined(), ['10:36 ,']))
   assert.match(await code.hover(', ],'), /sdewan\/invalid/)

@@ -16,7 +16,7 @@ test('a user is warned about two steps at once, fixes a typo and previews a moun
   })
 })
 
-/** The warning, and below it the two places that it is about. */
+/** Waits for the warning and its two related locations. */
 async function seeWarning(code: VsCode): Promise<void> {
   await eventually(async () => {
     const problems = await code.problems()

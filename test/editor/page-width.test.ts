@@ -6,8 +6,8 @@ import { renderDiffPage } from '../../client/src/diff/page.ts'
 import { renderHoldersPage, renderPermissionsPage } from '../../client/src/permissions/page.ts'
 import { renderReachPage } from '../../client/src/reach/page.ts'
 import { findPrograms } from '../install/programs.ts'
-import { startClient, URI } from '../lsp/client.ts'
-import { writeMall } from '../lsp/mall.ts'
+import { startClient, URI } from '../support/lsp/client.ts'
+import { writeMall } from '../support/mall.ts'
 import { launchBrowser } from './vscode/browser.ts'
 import { screenshots } from './vscode/paths.ts'
 
@@ -38,7 +38,7 @@ async function ask<R>(method: string, text: string, params = {}): Promise<R> {
   return client.connection.sendRequest<R>(`whichrule/${method}`, { textDocument: { uri: URI }, ...params })
 }
 
-/** What VS Code adds to every page. */
+/** The default styles that VS Code injects into every webview. */
 const THEME = `<style nonce="${nonce}">body { margin: 0; padding: 0 20px; --vscode-font-family: sans-serif; --vscode-font-size: 13px;
 --vscode-editor-background: white; --vscode-editorWidget-background: #eee; --vscode-editorWidget-border: #ccc; --vscode-descriptionForeground: #666;
 --vscode-errorForeground: #a00; }</style>`

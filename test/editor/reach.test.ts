@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished, test } from 'vitest'
-import { writeMall } from '../lsp/mall.ts'
+import { writeMall } from '../support/mall.ts'
 import { inWindow } from './in-window.ts'
 import { eventually, type VsCode } from './vscode/index.ts'
 

@@ -73,7 +73,7 @@ async function selectRelease(code: VsCode): Promise<void> {
   await code.page.keyboard.press('Escape')
 }
 
-/** VS Code has no language for such a file. */
+/** Edits _helpers.tpl, for which VS Code has no language mode. */
 async function editHelper(code: VsCode): Promise<void> {
   await code.open('shop/templates/_helpers.tpl')
   await code.goTo(6, 9)

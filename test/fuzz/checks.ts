@@ -4,17 +4,17 @@ import * as library from '../../server/src/index.ts'
 import { FIX_ALL } from '../../server/src/lsp/capabilities.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
-import { applyEdit, editsOf } from '../lsp/apply.ts'
-import { PASTED } from '../lsp/client.ts'
-import { editStream, streamText } from '../stream.ts'
-import { withEdits } from '../unit/ranges.ts'
+import { applyEdit, editsOf } from '../support/lsp/apply.ts'
+import { PASTED } from '../support/lsp/client.ts'
+import { withEdits } from '../support/ranges.ts'
+import { editStream, streamText } from '../support/stream.ts'
 import { type Editor, withOpenText } from './editor.ts'
 import { assertFixes, assertReadable, problemsOf } from './fixes.ts'
 import { type Input, URI } from './input.ts'
 import { assertInside } from './inside.ts'
 import { positionAt } from './position.ts'
 
-/** Throws where something is wrong. The same input always gives the same result. */
+/** Throws if the input violates an invariant. Checks are deterministic. */
 type Check = (input: Input) => void | Promise<void>
 
 const USER = { user: 'alice', groups: ['dev', 'system:authenticated'] }

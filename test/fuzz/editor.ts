@@ -1,6 +1,6 @@
 import type { ProtocolConnection } from 'vscode-languageserver/node'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { startClient, type TestClient, VSCODE } from '../lsp/client.ts'
+import { startClient, type TestClient, VSCODE } from '../support/lsp/client.ts'
 import { URI } from './input.ts'
 
 /** Without snippets, so that what completion inserts is plain text with its indentation. */

@@ -3,7 +3,7 @@ import { check, type Fix, type Problem } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
 import { findTemplateParts } from '../../server/src/yaml/template/find-parts.ts'
-import { withEdits } from '../unit/ranges.ts'
+import { withEdits } from '../support/ranges.ts'
 import { URI } from './input.ts'
 
 export const problemsOf = (text: string): Problem[] => check([{ uri: URI, text }], { presets: PRESETS })
@@ -12,8 +12,8 @@ const isReadable = (text: string): boolean =>
   parseStream(text).documents.every(({ document }) => document.problems.length === 0 && !document.unread)
 
 /**
- * Fails if a change makes a syntax error. Without a part of its template, a text can show errors that it already had:
- * near such a part they are not reported.
+ * Fails if an edit introduces a syntax error. Edits that remove a template expression are exempt, because they can
+ * reveal existing errors that were suppressed near the expression.
  */
 export function assertReadable(before: string, after: string, name: string): void {
   const hasLessTemplate = findTemplateParts(after).length < findTemplateParts(before).length

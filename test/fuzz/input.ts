@@ -1,4 +1,4 @@
-/** What one round tries: everything is asked about `text`, or at a place in it. */
+/** The input of one fuzzing round: a file's text, a cursor offset and a request. */
 export interface Input {
   text: string
   /** Offset of the cursor. */

@@ -1,11 +1,11 @@
-import { type Random, randomFrom } from '../random.ts'
+import { type Random, randomFrom } from '../support/random.ts'
 import type { Input } from './input.ts'
 import { mutated, mutatedRequest } from './mutators.ts'
 import { seedRequests, seedTexts } from './texts.ts'
 
 const pick = <T>(random: Random, from: readonly T[]): T => from[random(from.length)] as T
 
-/** Reads the texts to start from; a number then always gives the same input. */
+/** Loads the seed corpus, and returns a deterministic generator of inputs. */
 export function openInputs(folders?: readonly string[]): (seed: number) => Input {
   const groups = seedTexts(folders)
   const requests = seedRequests()

@@ -1,6 +1,6 @@
-import type { Random } from '../random.ts'
+import type { Random } from '../support/random.ts'
 
-/** Makes another text of a text; `other` is a second one to take parts from. */
+/** Returns a mutation of `text`. `other` is a second input to splice parts from. */
 type Mutator = (text: string, random: Random, other: string) => string
 
 const pick = <T>(random: Random, from: readonly T[]): T => from[random(from.length)] as T

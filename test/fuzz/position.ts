@@ -1,7 +1,7 @@
 import type { Position } from '../../server/src/api/text.ts'
 import { lineAt, lineStartsOf } from '../../server/src/yaml/lines.ts'
 
-/** Where a cursor at an offset is: editors have no place inside of a CR LF. */
+/** Converts an offset to a cursor position, which is never between CR and LF. */
 export function positionAt(text: string, offset: number): Position {
   const starts = lineStartsOf(text)
   const at = Math.min(offset, text.length)

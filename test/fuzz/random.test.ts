@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { afterAll, test } from 'vitest'
-import { seed as firstSeed, runsOf } from '../amount.ts'
+import { seed as firstSeed, runsOf } from '../support/amount.ts'
 import { closeEditor } from './editor.ts'
 import { openInputs } from './inputs.ts'
 import { describeFailure } from './smaller.ts'
 import { failuresOf } from './try.ts'
 
-/** Without the public files, which not every machine has: the texts are the same everywhere. */
+/** Excludes the external corpus, so that the inputs are the same on every machine. */
 const FOLDERS = ['test/cases/', 'test/fixtures/', 'examples/']
 
 afterAll(closeEditor)

@@ -1,6 +1,6 @@
 /**
- * `npm run fuzz -- --minutes 10`: tries mutated texts in several processes and prints what fails, made small, as a row for
- * found.ts. `--seed N --count 1` repeats one input.
+ * `npm run fuzz -- --minutes 10` tests mutated inputs in several processes, and prints each failure, minimized, as a
+ * row for found.ts. `--seed N --count 1` repeats one input.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { availableParallelism } from 'node:os'

@@ -1,7 +1,7 @@
 import type { Input } from './input.ts'
 import { type Failure, failureOf } from './try.ts'
 
-/** More tries than this make an input hardly smaller. */
+/** Limits the attempts to minimize an input. Further attempts gain little. */
 const MAX_TRIES = 1500
 
 /** What failed and the smallest input that still fails for the same reason, as a row for found.ts. */

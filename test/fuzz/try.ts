@@ -4,12 +4,12 @@ import type { Input } from './input.ts'
 
 export interface Failure {
   check: string
-  /** The same for all inputs that fail for what is probably the same reason. */
+  /** A key for deduplicating failures that probably have the same cause. */
   reason: string
   message: string
 }
 
-/** What a check says against an input; undefined: nothing. */
+/** Runs a check on an input, and returns its failure, or undefined if it passes. */
 export async function failureOf(check: string, input: Input): Promise<Failure | undefined> {
   try {
     await CHECKS[check]?.(input)

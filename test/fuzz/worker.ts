@@ -3,7 +3,7 @@ import { openInputs } from './inputs.ts'
 import { describeFailure } from './smaller.ts'
 import { failuresOf } from './try.ts'
 
-/** The inputs from, from + step, ... below end, as long as there is time. */
+/** A worker's seeds: `from`, `from + step` and so on, below `end`. It stops at the deadline `until`. */
 export interface Task {
   from: number
   step: number

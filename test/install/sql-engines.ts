@@ -2,7 +2,7 @@ import { createRequire } from 'node:module'
 import type { Engine } from '../../server/src/node/audit-log/sql.ts'
 import { installedPackage } from './npm-packages.ts'
 
-/** A row of a result. Counts are texts, because they can be larger than numbers. */
+/** A row of a query result. Counts are strings, because they can exceed JavaScript's safe integers. */
 export type Row = Record<string, string>
 export type Query = (sql: string) => Promise<Row[]>
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { CodeAction, CompletionList, Hover } from 'vscode-languageserver'
-import { applyEdit } from './apply.ts'
-import { cursor, startClient, URI } from './client.ts'
+import { applyEdit } from '../support/lsp/apply.ts'
+import { cursor, startClient, URI } from '../support/lsp/client.ts'
 
 const WEB = `apiVersion: apps/v1
 kind: Deployment

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
 import type { CodeAction } from 'vscode-languageserver'
 import { AllowRequest, ExplainRequest } from '../../server/src/lsp/protocol.ts'
-import { withEdits } from '../unit/ranges.ts'
-import { applyEdit } from './apply.ts'
+import { applyEdit } from '../support/lsp/apply.ts'
+import { type Setup, startClient, URI, VSCODE } from '../support/lsp/client.ts'
+import { withEdits } from '../support/ranges.ts'
 import { openChart } from './chart.ts'
-import { type Setup, startClient, URI, VSCODE } from './client.ts'
 
 const RBAC = readFileSync(new URL('../editor/allow/rbac.yaml', import.meta.url), 'utf8')
 const AUDIT = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { BaselineNotification } from '../../server/src/lsp/protocol.ts'
-import { PLAIN, startClient, type TestClient, URI } from './client.ts'
+import { PLAIN, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const driver = (attachRequired: string) =>
   `apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata:\n  name: disk.example.com\nspec:\n  attachRequired: ${attachRequired}\n`

@@ -1,12 +1,12 @@
-/** The server follows no path out of a repository either. */
+/** Like the command line, the language server never follows a path out of the repository. */
 import assert from 'node:assert/strict'
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { test } from 'vitest'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
-import { type Files, folderWith } from '../unit/cli/in-process.ts'
-import { startClient } from './client.ts'
+import { type Files, folderWith } from '../support/cli/in-process.ts'
+import { startClient } from '../support/lsp/client.ts'
 
 const TEMPLATE = `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -13,7 +13,7 @@ import {
   FilesRequest,
   type SelectedTarget,
 } from '../../server/src/lsp/protocol.ts'
-import { startClient } from './client.ts'
+import { startClient } from '../support/lsp/client.ts'
 
 export const POLICY = 'shop/templates/policy.yaml'
 export const RBAC = 'shop/templates/rbac.yaml'

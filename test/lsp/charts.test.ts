@@ -5,7 +5,7 @@ import { test } from 'vitest'
 import type { InlayHint } from 'vscode-languageserver'
 import type { TraceStep } from '../../server/src/api/explanation.ts'
 import type { Answers, Questions, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
-import { manifest } from '../unit/allow/manifests.ts'
+import { manifest } from '../support/allow-manifests.ts'
 import { HELPERS, openChart, POLICY, RBAC, VALUES, WORKLOADS } from './chart.ts'
 
 const REQUEST = 'shop-web -> shop-db 5432'

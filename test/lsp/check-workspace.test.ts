@@ -17,8 +17,8 @@ import { root } from '../../scripts/paths.ts'
 import type { Problem } from '../../server/src/api/problem.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { CheckWorkspaceRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
-import { type Files, folderWith, runIn } from '../unit/cli/in-process.ts'
-import { type Setup, startClient, type TestClient } from './client.ts'
+import { type Files, folderWith, runIn } from '../support/cli/in-process.ts'
+import { type Setup, startClient, type TestClient } from '../support/lsp/client.ts'
 
 const policy = (port: number | string, name = 'web') => `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { ClientCapabilities, CodeAction } from 'vscode-languageserver'
-import { applyEdit } from './apply.ts'
-import { cursor, startClient, type TestClient, URI } from './client.ts'
+import { applyEdit } from '../support/lsp/apply.ts'
+import { cursor, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const HEAD = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived]\nrules:\n'
 

@@ -8,8 +8,8 @@ import {
   type MarkupContent,
   type TextEdit,
 } from 'vscode-languageserver'
-import { applyEdit } from './apply.ts'
-import { cursor, PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
+import { applyEdit } from '../support/lsp/apply.ts'
+import { cursor, PLAIN, startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const HEAD = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { CoverageResult } from '../../server/src/lsp/protocol.ts'
-import { startClient, URI } from './client.ts'
+import { startClient, URI } from '../support/lsp/client.ts'
 
 const POLICY = `apiVersion: audit.k8s.io/v1
 kind: Policy

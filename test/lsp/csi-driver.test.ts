@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
 import type { Hover, MarkupContent } from 'vscode-languageserver'
 import type { ExplainResult } from '../../server/src/lsp/protocol.ts'
-import { startClient, type TestClient, URI } from './client.ts'
+import { startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const example = (name: string): string =>
   readFileSync(new URL(`../../examples/csi-driver/${name}`, import.meta.url), 'utf8')

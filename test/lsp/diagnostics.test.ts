@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { CancellationTokenSource, type ClientCapabilities, type Diagnostic } from 'vscode-languageserver'
-import { PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
+import { PLAIN, startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const POLICY = `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -17,7 +17,7 @@ async function pullItems(client: TestClient): Promise<Diagnostic[]> {
   return report.kind === 'full' ? report.items : []
 }
 
-/** The rule that another one hides, which only fades. */
+/** Finds the diagnostic that fades out a shadowed rule. */
 const fadedIn = (items: readonly Diagnostic[]) => items.find(({ tags }) => tags?.includes(1))
 
 const withCode = (items: readonly Diagnostic[], code: string) => items.find(item => item.code === code)

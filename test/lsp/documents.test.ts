@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { PLAIN, startClient, type TestClient, URI } from './client.ts'
+import { PLAIN, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const GOOD = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived]\nrules:\n- level: Metadata\n'
 const BAD = GOOD.replace('Metadata', 'Metadat')

@@ -22,9 +22,9 @@ import {
   MissingSourcesRequest,
   WorkloadsRequest,
 } from '../../server/src/lsp/protocol.ts'
-import { eventually } from '../editor/vscode/gestures/eventually.ts'
-import { type Files, folderWith } from '../unit/cli/in-process.ts'
-import { startClient } from './client.ts'
+import { type Files, folderWith } from '../support/cli/in-process.ts'
+import { eventually } from '../support/eventually.ts'
+import { startClient } from '../support/lsp/client.ts'
 
 const FIXTURE = fileURLToPath(new URL('../editor/remote-chart', import.meta.url))
 const RELEASE = readFileSync(join(FIXTURE, 'workspace/release.yaml'), 'utf8')

@@ -6,7 +6,7 @@ import { createEditableText, type TextChange } from '../../server/src/lsp/edited
 import type { YamlStream } from '../../server/src/yaml/document.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
-import { runsOf } from '../amount.ts'
+import { runsOf } from '../support/amount.ts'
 
 const textOf = ({ documents }: YamlStream): string => documents.map(({ document }) => document.text).join('')
 
@@ -18,7 +18,7 @@ const changes = fc.record({
   text: texts.map(text => text.slice(0, 12)),
 })
 
-/** What the protocol says a change does, the slow and simple way. */
+/** A simple, slow reference implementation of an LSP text change. */
 function apply(text: string, { range, text: newText }: TextChange, encoding: PositionEncoding): string {
   if (!range) return newText
   const starts = lineStartsOf(text)

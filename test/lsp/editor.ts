@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, vi } from 'vitest'
 import type { ClientCapabilities, Diagnostic, Position } from 'vscode-languageserver'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
-import { startClient, type TestClient, URI, VSCODE } from './client.ts'
+import { startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
 
-/** Stops the clock in each test of a file. Time then only passes in `wait`. */
+/** Installs fake timers for each test of a file. Time then only advances in `wait`. */
 export function useStoppedClock(): void {
   beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
   afterEach(() => void vi.useRealTimers())

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { Answers, DocumentInfo, ExplainResult } from '../../server/src/lsp/protocol.ts'
 import { parseRequest } from '../../server/src/request/parse-request.ts'
-import { startClient, type TestClient, URI, VSCODE } from './client.ts'
+import { startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const POLICY = `apiVersion: audit.k8s.io/v1
 kind: Policy

@@ -9,7 +9,7 @@ import type {
   MarkupContent,
   SymbolInformation,
 } from 'vscode-languageserver'
-import { cursor, PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
+import { cursor, PLAIN, startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const UTF8: ClientCapabilities = { ...VSCODE, general: { positionEncodings: ['utf-8'] } }
 

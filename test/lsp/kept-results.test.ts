@@ -11,7 +11,7 @@ const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1\n'
 const ROLE = `${RBAC}kind: Role\nmetadata: {name: reader, namespace: shop}\nrules: [{apiGroups: [""], resources: [pods], verbs: [get]}]\n`
 const BINDING = `${RBAC}kind: RoleBinding\nmetadata: {name: readers, namespace: shop}\nroleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: reader}\nsubjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: alice}]\n`
 
-/** Whether the results for the documents of a text are kept when another file changes. */
+/** Returns, for each document of a file, whether its cached results survive a change of another file. */
 function keptAfter(text: string, before: string, after: string): boolean[] {
   const converter = createPositionConverter('utf-16')
   const checker = createChecker(converter, {

@@ -4,7 +4,7 @@ import { DefinitionRequest, ReferencesRequest } from 'vscode-languageserver'
 import { apiServerExample, POLICY_FLAG, WEBHOOK_FLAG } from '../../server/src/analyzers/kube-apiserver/examples.ts'
 import { check } from '../../server/src/index.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
-import { startClient } from './client.ts'
+import { startClient } from '../support/lsp/client.ts'
 
 const serverOf = (version: string) =>
   `${apiServerExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] })}kubernetesVersion: ${version}\n`

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { WorkloadsRequest } from '../../server/src/lsp/protocol.ts'
-import { startClient } from './client.ts'
+import { startClient } from '../support/lsp/client.ts'
 
 const ROOT = 'file:///my%20work'
 const KUSTOMIZATION = `${ROOT}/app/kustomization.yaml`

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { CodeAction, CompletionList, Hover } from 'vscode-languageserver'
 import type { Answers } from '../../server/src/lsp/protocol.ts'
-import { applyEdit } from './apply.ts'
-import { cursor, startClient, type TestClient, URI } from './client.ts'
+import { applyEdit } from '../support/lsp/apply.ts'
+import { cursor, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const roles = (json: string): string => `apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { CancellationTokenSource, ErrorCodes, LSPErrorCodes, ResponseError } from 'vscode-languageserver'
-import { connect, PLAIN, startClient, URI, VSCODE } from './client.ts'
+import { connect, PLAIN, startClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const rejectedWith = (code: number) => (error: unknown) => error instanceof ResponseError && error.code === code
 
@@ -70,7 +70,7 @@ test('An unknown request is rejected', async () => {
 const POSITION = { line: 0, character: 0 }
 const RANGE = { start: POSITION, end: POSITION }
 
-/** Every request about a text: what it needs, and what it answers for a text that is not open. */
+/** Every document request, with its parameters and its expected response for a document that is not open. */
 const REQUESTS: Record<string, { params: Record<string, unknown>; nothing: unknown }> = {
   'textDocument/hover': { params: { position: POSITION }, nothing: null },
   'textDocument/completion': { params: { position: POSITION }, nothing: [] },

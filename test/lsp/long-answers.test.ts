@@ -13,8 +13,8 @@ import type { Converter } from '../../server/src/lsp/convert.ts'
 import { cachePerDocument } from '../../server/src/lsp/per-document.ts'
 import type { ExplainResult, Limited, ReachOverview, ReachPicture } from '../../server/src/lsp/protocol.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
-import { isThorough } from '../amount.ts'
-import { cursor, startClient, type TestClient, URI } from './client.ts'
+import { isThorough } from '../support/amount.ts'
+import { cursor, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
 

@@ -20,7 +20,7 @@ import {
   FilesRequest,
   MarkerFixesRequest,
 } from '../../server/src/lsp/protocol.ts'
-import { startClient, type TestClient } from './client.ts'
+import { startClient, type TestClient } from '../support/lsp/client.ts'
 
 const EXAMPLE = join(root, 'examples/operator')
 const FOLDER = 'memory:/operator'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { DocumentHighlight, Location, WorkspaceEdit } from 'vscode-languageserver'
-import { startClient } from './client.ts'
+import { startClient } from '../support/lsp/client.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const FILES = {
@@ -66,7 +66,7 @@ type File = keyof typeof FILES
 const uriOf = (name: string) => `file:///work/${name}.yaml`
 const placeOf = ({ uri, range }: Location) => `${/(\w+)\.yaml/.exec(uri)?.[1]}:${range.start.line + 1}`
 
-/** Asks at the first occurrence of a text. */
+/** Sends a request at the first occurrence of `text`. */
 async function ask<T>(
   method: string,
   file: File,

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { CodeAction, CompletionItem, CompletionList, DocumentSymbol, InlayHint } from 'vscode-languageserver'
 import { RequestExamplesRequest } from '../../server/src/lsp/protocol.ts'
-import { applyEdit } from './apply.ts'
-import { cursor, startClient, type TestClient, URI } from './client.ts'
+import { applyEdit } from '../support/lsp/apply.ts'
+import { cursor, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const WORKLOADS = 'file:///work/workloads.yaml'
 

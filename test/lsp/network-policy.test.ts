@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { Hover, InlayHint, MarkupContent } from 'vscode-languageserver'
-import { startClient, type TestClient, URI } from './client.ts'
+import { startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const POLICY = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -8,7 +8,7 @@ import { findInputFiles } from '../../server/src/cli/files.ts'
 import type { Terminal } from '../../server/src/cli/terminal.ts'
 import { nodeFiles } from '../../server/src/lsp/node/node-files.ts'
 import { DISK } from '../../server/src/node/files/tree.ts'
-import { folderWith } from '../unit/cli/in-process.ts'
+import { folderWith } from '../support/cli/in-process.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-files-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { CompletionList } from 'vscode-languageserver'
-import { cursor, startClient, URI } from './client.ts'
+import { cursor, startClient, URI } from '../support/lsp/client.ts'
 
 const rbac = 'apiVersion: rbac.authorization.k8s.io/v1\nkind: '
 const network = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\n'

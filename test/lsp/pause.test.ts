@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { CodeLens } from 'vscode-languageserver'
 import { analyzers } from '../../server/src/analyzers/index.ts'
-import { runsOf, seed } from '../amount.ts'
-import { type Random, randomFrom } from '../random.ts'
-import { URI } from './client.ts'
+import { runsOf, seed } from '../support/amount.ts'
+import { URI } from '../support/lsp/client.ts'
+import { type Random, randomFrom } from '../support/random.ts'
 import { explain, openEditor, type Texts, useStoppedClock } from './editor.ts'
 
 useStoppedClock()

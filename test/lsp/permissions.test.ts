@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { Holders, Permissions } from '../../server/src/api/permissions.ts'
 import type { RequestProblem } from '../../server/src/api/request.ts'
-import { startClient, type TestClient, URI } from './client.ts'
+import { startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const ROLES = `# ä😀
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { ClientCapabilities, CodeAction, Diagnostic, Position } from 'vscode-languageserver'
-import { PASTED, startClient, URI, VSCODE } from './client.ts'
+import { PASTED, startClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const wanting = (...positionEncodings: string[]): ClientCapabilities => ({ ...VSCODE, general: { positionEncodings } })
 
-/** Each character before "verb" has a different number of units and bytes. */
+/** The characters before "verb" have different lengths in UTF-8 and UTF-16. */
 const LINES = [
   'apiVersion: audit.k8s.io/v1',
   'kind: Policy',

@@ -8,10 +8,10 @@ import { listDocumentSymbols } from '../../server/src/features/editor/symbols.ts
 import { check } from '../../server/src/index.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
-import { seed as firstSeed, runsOf } from '../amount.ts'
-import { type Random, randomFrom } from '../random.ts'
-import { streamText } from '../stream.ts'
-import { PASTED, PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
+import { seed as firstSeed, runsOf } from '../support/amount.ts'
+import { PASTED, PLAIN, startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
+import { type Random, randomFrom } from '../support/random.ts'
+import { streamText } from '../support/stream.ts'
 
 /** Pieces that open and close documents, strings and lists, and that break them. */
 const PIECES = [

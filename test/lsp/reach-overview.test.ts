@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { renderReachPage } from '../../client/src/reach/page.ts'
 import type { ExplainResult, ReachOverview, ReachResult } from '../../server/src/lsp/protocol.ts'
-import { startClient, URI } from './client.ts'
-import { writeMall, writeWorkload } from './mall.ts'
+import { startClient, URI } from '../support/lsp/client.ts'
+import { writeMall, writeWorkload } from '../support/mall.ts'
 
 const textDocument = { uri: URI }
 const FOCUS = { uri: URI, scope: {}, workloads: { namespaces: [], workloads: [], here: {} } }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { ReachParams, ReachPicture, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
-import { cursor, startClient, type TestClient, URI, VSCODE } from './client.ts'
+import { cursor, startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const POLICY = `# ä😀
 apiVersion: networking.k8s.io/v1

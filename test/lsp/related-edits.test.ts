@@ -3,14 +3,17 @@ import { test } from 'vitest'
 import type { Diagnostic, Range } from 'vscode-languageserver'
 import { analyzers } from '../../server/src/analyzers/index.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
-import { runsOf, seed } from '../amount.ts'
-import { type Random, randomFrom } from '../random.ts'
-import { PASTED, startClient, type TestClient, VSCODE } from './client.ts'
+import { runsOf, seed } from '../support/amount.ts'
+import { PASTED, startClient, type TestClient, VSCODE } from '../support/lsp/client.ts'
+import { type Random, randomFrom } from '../support/random.ts'
 
 const KUSTOMIZATION = 'file:///work/kustomization.yaml'
 const URIS = [...['a', 'b', 'c'].map(name => `file:///work/${name}.yaml`), KUSTOMIZATION]
 
-/** Without refreshes, each answer waits for the pause, and is complete. */
+/**
+ * A client without diagnostic refresh. The server then delays each response until typing pauses, and sends complete
+ * results.
+ */
 const WAITS = { ...VSCODE, workspace: { ...VSCODE.workspace, diagnostics: {} } }
 
 const EXPECTATIONS = [

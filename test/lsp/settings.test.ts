@@ -8,7 +8,7 @@ import { WatchKind } from 'vscode-languageserver'
 import { MANIFESTS_GLOB } from '../../server/src/base/file-names.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { combineSettings, readEditorSettings } from '../../server/src/lsp/settings.ts'
-import { PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
+import { PLAIN, startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const POLICY = `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -16,7 +16,7 @@ rules:
 - level: Metadata
 `
 
-/** What is said of it, if nothing is set: a rule of severity hint to warning. */
+/** The rule whose severity these tests configure. */
 const RULE = 'audit/request-received-logged'
 
 async function severityIn(client: TestClient, uri = URI): Promise<number | undefined> {

@@ -11,7 +11,7 @@ import {
   ExplainRequest,
   WalkthroughDiffRequest,
 } from '../../server/src/lsp/protocol.ts'
-import { startClient, type TestClient, URI } from './client.ts'
+import { startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const FOLDER = 'file:///work'
 const IN_WALKTHROUGH = `${WALKTHROUGH_SCHEME}:/${ROLE}`

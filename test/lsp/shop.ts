@@ -1,5 +1,5 @@
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
-import { startClient, type TestClient, URI } from './client.ts'
+import { startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 

@@ -6,7 +6,7 @@ import { describe, test, vi } from 'vitest'
 import { type CodeAction, CodeActionRequest, CodeActionResolveRequest, HoverRequest } from 'vscode-languageserver'
 import { root } from '../../scripts/paths.ts'
 import { FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
-import { startClient } from './client.ts'
+import { startClient } from '../support/lsp/client.ts'
 
 const FOLDER = 'memory:/driver'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { TargetOffer } from '../../server/src/lsp/protocol.ts'
+import { startClient, URI } from '../support/lsp/client.ts'
 import { openChart, POLICY, RBAC, VALUES } from './chart.ts'
-import { startClient, URI } from './client.ts'
 
 const BASE = 'base/pods.yaml'
 const pod = (name: string) => `apiVersion: v1\nkind: Pod\nmetadata: { name: ${name}, namespace: a }\n`

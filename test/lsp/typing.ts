@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import type { CompletionItem, CompletionList, TextEdit } from 'vscode-languageserver'
 import { NEW_LINES } from '../../client/src/typing.ts'
-import { applyEdit } from './apply.ts'
-import { cursor, startClient, type TestClient, URI } from './client.ts'
+import { applyEdit } from '../support/lsp/apply.ts'
+import { cursor, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 /** Accepts the first suggestion for what is typed. In the choices of a snippet it takes the first, as Enter does. */
 export const TAB = '⇥'

@@ -9,11 +9,14 @@ import type { LogMessageParams, ShowMessageParams } from 'vscode-languageserver'
 import type { Environment } from '../../server/src/lsp/environment.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { WorkloadsRequest } from '../../server/src/lsp/protocol.ts'
-import { startClient } from './client.ts'
+import { startClient } from '../support/lsp/client.ts'
 
 const pod = (name: string) => `apiVersion: v1\nkind: Pod\nmetadata: { name: ${name}, namespace: shop }\n`
 
-/** The workloads around an open text, which are known when all files were read, and what the server says meanwhile. */
+/**
+ * Loads a workspace. Returns the workloads known for an open file afterward, and the messages that the server sent
+ * while loading.
+ */
 async function readWorkspace(root: string, host: Partial<Environment>) {
   const logged: string[] = []
   const shown: string[] = []

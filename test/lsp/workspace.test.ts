@@ -10,7 +10,7 @@ import { MANIFESTS_GLOB } from '../../server/src/base/file-names.ts'
 import type { FileSource } from '../../server/src/lsp/files/file-source.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { ExplainRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
-import { PLAIN, type Setup, startClient, type TestClient, VSCODE } from './client.ts'
+import { PLAIN, type Setup, startClient, type TestClient, VSCODE } from '../support/lsp/client.ts'
 
 const ROOT = 'file:///work'
 const POLICY = `${ROOT}/policies/web.yaml`

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { CodeActionRequest, DidSaveTextDocumentNotification, type Position } from 'vscode-languageserver'
-import { PLAIN, URI, VSCODE } from './client.ts'
+import { PLAIN, URI, VSCODE } from '../support/lsp/client.ts'
 import { type Editor, openEditor, summarize, useStoppedClock } from './editor.ts'
 
 useStoppedClock()

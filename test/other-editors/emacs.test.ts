@@ -7,10 +7,10 @@ import { documented, fixed, printed, setUp } from './set-up.ts'
 
 const script = fileURLToPath(new URL('emacs.el', import.meta.url))
 
-/** From Emacs 29 on eglot is part of it. */
+/** Emacs 29 and later include eglot. */
 const libraries = ['eglot', 'yaml-mode']
 
-/** As an Emacs that is started by a person, a batch does not look for installed packages automatically. */
+/** In batch mode, Emacs does not activate installed packages automatically. */
 const batch = ['--batch', '-f', 'package-initialize']
 
 async function emacsWithLibraries(): Promise<string> {

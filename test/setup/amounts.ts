@@ -1,4 +1,7 @@
-/** How many random inputs the projects try, and with which seed. Tests read it from ../amount.ts. */
+/**
+ * How many random inputs each Vitest project tries, and with which seed. Tests read these values from
+ * ../support/amount.ts.
+ */
 import { randomInt } from 'node:crypto'
 
 export interface Amount {

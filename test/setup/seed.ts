@@ -1,5 +1,5 @@
-/** Gives every property the seed of its project. Without one, fast-check takes the time. */
+/** Sets the seed of all property tests to that of the Vitest project. By default, fast-check seeds from the clock. */
 import fc from 'fast-check'
-import { seed } from '../amount.ts'
+import { seed } from '../support/amount.ts'
 
 fc.configureGlobal({ seed })

@@ -21,7 +21,7 @@ const cases: Case[] = JSON.parse(
   readFileSync(new URL('../cases/audit-policy/validation.json', import.meta.url), 'utf8'),
 )
 
-/** The texts of decode failures are Go's own and not compared; neither are those of warnings. */
+/** Returns the comparable part of the load result. The messages of Go's decoder and of warnings are not compared. */
 function verdictOf(text: string, kubernetesVersion: string) {
   const { ok, stage, rules, errors, warnings } = loadAuditPolicy(text, { kubernetesVersion })
   return { ok, stage, rules, errors: stage === 'validation' ? errors : [], warnings: warnings.length }

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { check, explain } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { sampleOf } from '../amount.ts'
-import { findOutsideData } from '../outside-data.ts'
+import { sampleOf } from '../support/amount.ts'
+import { findOutsideData } from '../support/outside-data.ts'
 
 const REQUESTS = [
   'get secrets db -n shop --as alice',

@@ -8,7 +8,7 @@ import { settings } from '../../server/src/config/settings.ts'
 import { KNOWN_VERSIONS } from '../../server/src/kubernetes/version.ts'
 import { parseRequest } from '../../server/src/request/parse-request.ts'
 import { ruleIds } from '../../server/src/rules/index.ts'
-import { parseScenario } from '../cli/scenario.ts'
+import { parseScenario } from '../support/cli/scenario.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const read = (path: string): string => readFileSync(root + path, 'utf8')

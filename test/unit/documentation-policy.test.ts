@@ -8,7 +8,10 @@ const golden = new URL('../golden/documentation-policy.txt', import.meta.url)
 const uri = 'examples/audit-policies/documentation-policy.yaml'
 const text = readFileSync(new URL(`../../${uri}`, import.meta.url), 'utf8')
 
-/** "$ REQUEST", then what is printed about it; UPDATE=1 rewrites the file; read it before committing it. */
+/**
+ * Each section is "$ REQUEST" and its expected output. UPDATE=1 rewrites the golden file; review the diff before
+ * committing.
+ */
 const sections = readFileSync(golden, 'utf8').split(/^(?=\$ )/m)
 
 function printed(line: string): string {

@@ -5,7 +5,7 @@ import { applyFixes } from '../../server/src/features/fix/apply-fixes.ts'
 import { check } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
-import { withoutDrawings } from '../fixture.ts'
+import { withoutDrawings } from '../support/fixture.ts'
 
 const root = new URL('../fixtures/', import.meta.url)
 const uri = 'file:///policy.yaml'
@@ -18,7 +18,7 @@ const fixtures = readdirSync(root).flatMap(folder =>
       text: withoutDrawings(readFileSync(new URL(`${folder}/${file}`, root), 'utf8')),
     })),
 )
-/** Their fixes change the comments that they are about. */
+/** Rules that report comments, so their fixes are allowed to change comments. */
 const aboutComments = /^(suppression|expect)\//
 const examples = rulePages.flatMap(({ id, docs }) =>
   docs.bad === undefined || aboutComments.test(id) ? [] : [{ name: `the example of ${id}`, text: docs.bad }],

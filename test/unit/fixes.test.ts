@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import type { Problem } from '../../server/src/index.ts'
-import { withoutDrawings } from '../fixture.ts'
 import { assertFixes, problemsOf } from '../fuzz/fixes.ts'
-import { withEdits } from './ranges.ts'
+import { withoutDrawings } from '../support/fixture.ts'
+import { withEdits } from '../support/ranges.ts'
 
 const root = new URL('../fixtures/', import.meta.url)
 

@@ -4,7 +4,7 @@ import { describe, it } from 'vitest'
 import { analyzers } from '../../server/src/analyzers/index.ts'
 import { check } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { applyFixes, drawingOf, drawn, drawnProblems, withExpectedLabel, withoutDrawings } from '../fixture.ts'
+import { applyFixes, drawingOf, drawn, drawnProblems, withExpectedLabel, withoutDrawings } from '../support/fixture.ts'
 
 const root = new URL('../fixtures/', import.meta.url)
 

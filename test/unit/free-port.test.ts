@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findFreePort } from '../free-port.ts'
+import { findFreePort } from '../support/free-port.ts'
 
 it('never gives out a port twice, or one that the system can give to another program', async () => {
   const ports = await Promise.all(Array.from({ length: 50 }, findFreePort))

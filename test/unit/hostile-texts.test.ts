@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { check, explain, loadAuditPolicy, parseRequest, yamlToJson } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 
-/** Everything the library does with a text. Throwing fails the test; so does hanging, by the runner's own limit. */
+/** Runs every library feature on a text. The test fails on an exception, or on the runner's timeout. */
 function use(text: string): void {
   const uri = 'file:///policy.yaml'
   for (const { message, fixes } of check([{ uri, text }], { presets: PRESETS })) {

@@ -11,12 +11,12 @@ import { root } from '../../scripts/paths.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
 import { runCli } from '../../server/src/cli/run.ts'
 import { readConfig } from '../../server/src/config/read-config.ts'
-import { check, explain, parseRequest } from '../../server/src/index.ts'
+import { check, explain, parseRequest, reach } from '../../server/src/index.ts'
 import { FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
 import { DISK } from '../../server/src/node/files/tree.ts'
 import { ruleIds } from '../../server/src/rules/index.ts'
-import { isThorough } from '../amount.ts'
-import { startClient } from '../lsp/client.ts'
+import { isThorough } from '../support/amount.ts'
+import { startClient } from '../support/lsp/client.ts'
 
 const AUDIT = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n'
 
@@ -104,6 +104,15 @@ type TestedElsewhere =
   | 'manifestsLength'
   | 'changedFileLength'
 
+/** A NetworkPolicy in which each rule excludes another range, so that each range matches all other rules. */
+function overlappingRules(count: number) {
+  const egress = Array.from({ length: count }, (_, i) => ({
+    to: [{ ipBlock: { cidr: '10.0.0.0/8', except: [`10.${i >> 8}.${i & 255}.0/24`] } }],
+  }))
+  const header = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'web' } }
+  return { uri: 'a.json', text: JSON.stringify({ ...header, spec: { podSelector: {}, egress } }) }
+}
+
 /** For each limit, the result for an input of a size, and what it says above the limit. */
 const CASES: Record<
   Exclude<keyof typeof INPUT_LIMITS, TestedElsewhere>,
@@ -128,6 +137,10 @@ const CASES: Record<
     resultFor: size =>
       messagesOf(`${'# expect: get pods => None\n'.repeat(size)}${AUDIT}- level: None`, 'expect/invalid'),
     says: /^This and the later expectations are not checked: the document has more than 1,000.*$/,
+  },
+  reachAddressMatches: {
+    resultFor: size => JSON.stringify(reach([overlappingRules(Math.ceil(Math.sqrt(size)))])),
+    says: /too many ranges to list/,
   },
   commandObjects: {
     resultFor: size => JSON.stringify(parseRequest(`kubectl get pods ${'web '.repeat(size)}`)),

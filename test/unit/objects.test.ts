@@ -11,7 +11,7 @@ import { spanOfPlace } from '../../server/src/yaml/locate.ts'
 import { formatPath } from '../../server/src/yaml/path.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
 import { nodeToValue } from '../../server/src/yaml/value.ts'
-import { textIn, withEdits } from './ranges.ts'
+import { textIn, withEdits } from '../support/ranges.ts'
 
 const objectsIn = (text: string): KubernetesObject[] =>
   parseStream(text).documents.flatMap(document => objectsOfDocument('file:///x.yaml', document))

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { explanationFormats } from '../../server/src/cli/formats/explanation.ts'
 import { explain, parseRequest } from '../../server/src/index.ts'
-import { manifest, workload } from './allow/manifests.ts'
+import { manifest, workload } from '../support/allow-manifests.ts'
 
 /** The sign and the label of each row of the tree in the terminal. */
 function printTree(text: string, line: string, isVerbose = false): string[] {

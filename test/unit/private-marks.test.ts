@@ -3,9 +3,9 @@ import { it } from 'vitest'
 import { openWorkspace, type SourceText } from '../../server/src/index.ts'
 import { FILES_NAMESPACE } from '../../server/src/objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../../server/src/output/connections/formats.ts'
-import { projects, textsIn } from './project-questions.ts'
+import { projects, textsIn } from '../support/project-questions.ts'
 
-/** What the engine writes for a template's output and for an unknown namespace, which no one else understands. */
+/** Internal placeholders for template output and for an unknown namespace. They must never appear in the output. */
 const PRIVATE = `[\\ue000-\\uf8ff]|${FILES_NAMESPACE}`
 
 function* outputsOf(texts: readonly SourceText[], requests: readonly string[]): Generator<unknown> {

@@ -1,5 +1,5 @@
 import { describe, it, vi } from 'vitest'
-import { ask, projects } from './project-questions.ts'
+import { ask, projects } from '../support/project-questions.ts'
 
 for (const project of projects) {
   describe(`the project ${project.name}`, () => {

@@ -24,7 +24,7 @@ const CHART = 'apiVersion: v2\nname: shop\nversion: 1.0.0\n'
 const DENY = 'podSelector: {}'
 const NODES = 'rules: [{apiGroups: [""], resources: [nodes], verbs: [get]}]'
 
-/** The files have the problem with the first word, and not with the second. */
+/** `files(reported)` must have the problem, and `files(quiet)` must not. */
 const PAIRS: [problem: string, reported: string, quiet: string, files: (word: string) => Record<string, string>][] = [
   [
     'warning rbac/escalating-grant',

@@ -1,4 +1,6 @@
-/** What kube-apiserver 1.34.3 answers where the text is not the obvious one. test/cluster/objects.test.ts compares all texts. */
+/**
+ * Error messages of kube-apiserver 1.34.3 with unexpected wording. test/cluster/objects.test.ts compares all messages.
+ */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { check } from '../../server/src/index.ts'

@@ -14,9 +14,9 @@ import {
 } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { isThorough, sampleOf } from '../amount.ts'
-import { withoutDrawings } from '../fixture.ts'
-import { findOutsideData } from '../outside-data.ts'
+import { isThorough, sampleOf } from '../support/amount.ts'
+import { withoutDrawings } from '../support/fixture.ts'
+import { findOutsideData } from '../support/outside-data.ts'
 
 const LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse']
 

@@ -6,12 +6,12 @@ import { ADMIN_KINDS } from '../../server/src/cluster/network-policy-kinds.ts'
 import { asServed, check } from '../../server/src/index.ts'
 import { formatMinor, type Minor, minorOfVersion, NEWEST, OLDEST } from '../../server/src/kubernetes/version.ts'
 import { isFieldInVersion, type Schema } from '../../server/src/objects/schema-terms.ts'
-import { sampleOf } from '../amount.ts'
+import { sampleOf } from '../support/amount.ts'
 
 type Json = Record<string, unknown>
 type Path = readonly (string | number)[]
 
-/** A smallest value of each type, and one of another type. */
+/** Returns a minimal value for a schema. */
 function exampleOf({ type: [type], items, properties, 'x-values': values = {}, format }: Schema): unknown {
   if (type === 'array') return items ? [exampleOf(items)] : []
   if (type === 'object') return properties ? {} : { key: 'value' }

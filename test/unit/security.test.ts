@@ -7,7 +7,7 @@ import { buildSync } from 'esbuild'
 import { test, vi } from 'vitest'
 import { programFolders } from '../../server/src/node/files/program.ts'
 import { runTool } from '../../server/src/node/targets/run-tool.ts'
-import { folderWith, runIn } from './cli/in-process.ts'
+import { folderWith, runIn } from '../support/cli/in-process.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const read = (path: string): string => readFileSync(root + path, 'utf8')
@@ -70,14 +70,14 @@ test('no shell reads the arguments of kubectl or Helm', async () => {
 test('a repository cannot start kubectl or Helm', async () => {
   const marker = join(installTools(': > "$PATH/started"'), 'started')
   const repository = folderWith({
-    '.whichrule.yaml': 'deployments:\n  live: {context: prod}\n  app: {kustomize: app}\n  shop: {helm: chart}\n',
+    '.whichrule.yaml': 'targets:\n  live: {context: prod}\n  app: {kustomize: app}\n  shop: {helm: chart}\n',
     'app/kustomization.yaml': 'resources: [https://example.invalid/a.yaml]\n',
     'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
     'chart/templates/a.yaml': '{{ unknownFunction }}',
   })
-  for (const args of [['check'], ['deployments'], ['explain', 'list pods -n shop --as alice']])
+  for (const args of [['check'], ['targets'], ['explain', 'list pods -n shop --as alice']])
     await runIn(repository, args)
   assert.equal(existsSync(marker), false)
-  await runIn(repository, ['check', '--deployment', 'live'])
+  await runIn(repository, ['check', '--target', 'live'])
   assert.equal(existsSync(marker), true)
 })

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test, vi } from 'vitest'
 import { root } from '../../scripts/paths.ts'
-import { findFreePort, LOOPBACK } from '../free-port.ts'
+import { findFreePort, LOOPBACK } from '../support/free-port.ts'
 
 test('a server ends, and its scratch folder is deleted, when the process that started it is killed', async () => {
   const port = await findFreePort()

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { applySuppressions } from '../../server/src/features/check/suppression/suppress.ts'
 
-/** Every `!RULE` in the text is a problem of that rule on that line; the marks are taken out before. */
+/** Each `!RULE` marker simulates a problem of that rule on its line. The markers are removed before parsing. */
 function run(marked: string) {
   const problems = marked
     .split('\n')

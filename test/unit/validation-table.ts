@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { type ApiServerVerdict, asServed, type CheckOptions, check } from '../../server/src/index.ts'
 
-/** A row of what the real API server said to an object. */
+/** An object with the recorded response of the real kube-apiserver. */
 export interface ValidationCase {
   id: string
   title: string

@@ -6,7 +6,7 @@ import { check } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 
-/** Words with a plainer one, which the failure names. CONTRIBUTING.md lists the words to use. */
+/** Discouraged words, each with the replacement that the failure suggests. CONTRIBUTING.md lists the words to use. */
 const REPLACED: readonly (readonly [RegExp, string])[] = [
   [/\b(?:nobody|somebody|everybody|anybody|whom)\b/i, 'no one, a user, everyone, anyone'],
   [/\bstands?\b/i, 'is, appears, is listed, belongs'],

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { shouldStartServer } from '../../client/src/own-text.ts'
 import { analyzers } from '../../server/src/analyzers/index.ts'
 import { check } from '../../server/src/index.ts'
-import { applyFixes } from '../fixture.ts'
+import { applyFixes } from '../support/fixture.ts'
 
 const uri = 'file:///a.yaml'
 const unserved = (text: string) => check([{ uri, text }]).filter(({ apiServer }) => apiServer?.type === 'NoKindMatch')

@@ -14,7 +14,10 @@ export interface EditOffers {
   setApplied(edit: Edit | undefined): void
 }
 
-/** Edits are verified for one request and one version of the files, so they go when either changes. */
+/**
+ * Creates the store for proposed edits. They are discarded when the request or a file changes, because they were only
+ * verified for that state.
+ */
 export function createEditOffers(context: ExtensionContext, session: ExplainSession): EditOffers {
   const changed = new EventEmitter<void>()
   let current: AllowResult | undefined

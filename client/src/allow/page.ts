@@ -21,7 +21,7 @@ interface Hunk {
   added: string[]
 }
 
-/** The best edit is unfolded. */
+/** Renders the proposed edits, with the best edit expanded. */
 export function editsHtml({ edits, reason }: AllowResult): string {
   const reasonHtml = reason ? `<p class="row"><span class="label">${escapeHtml(reason)}</span></p>` : ''
   return edits.map(editHtml).join('') + reasonHtml
@@ -31,7 +31,10 @@ export function editsHtml({ edits, reason }: AllowResult): string {
 export const adviceHtml = (advice: readonly string[]): string =>
   advice.map(step => `<p class="row block for-depends"><span class="label">${escapeHtml(step)}</span></p>`).join('')
 
-/** The buttons come before the lines, so that Apply is never in view without the edit's side effects and advice. */
+/**
+ * Renders one edit. The buttons come before the diff, so that Apply is never visible without the side effects and
+ * advice.
+ */
 function editHtml(edit: Edit, index: number): string {
   const [title = '', ...sideEffects] = edit.sentences
   const hunks = listHunks(edit)
@@ -90,7 +93,7 @@ const indentOf = (line = ''): number => line.search(/\S|$/)
 
 const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/))
 
-/** The indentation that all lines share is left out, because the page can be narrow. */
+/** Renders a hunk without its common indentation, because the view can be narrow. */
 function hunkHtml({ placeHtml, removed, added }: Hunk): string {
   const indents = [...removed, ...added].map(line => line.search(/\S/)).filter(indent => indent >= 0)
   const shared = Math.min(...indents)

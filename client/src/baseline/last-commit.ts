@@ -9,7 +9,7 @@ import type { WalkthroughFiles } from '../walkthrough/files.ts'
 import { CHANGE_LISTS, findGitExtension, type Git, type GitExtension, type Repository, UNTRACKED } from './git.ts'
 
 export interface LastCommit {
-  /** Asks Git again. It does not follow the files while the window is in the background. */
+  /** Refreshes the Git status, which VS Code does not update while the window is in the background. */
   refresh(): Promise<unknown>
   /** Waits until the server has all that Git has reported. Returns the folders of the repositories that have a commit. */
   whenSent(): Promise<Uri[]>
@@ -17,7 +17,10 @@ export interface LastCommit {
   uriOf(uri: string): string
 }
 
-/** What was read of a commit. A file stays in it, because Git can report a saved file after the editor has closed it. */
+/**
+ * The cached files of a commit. They are never evicted, because Git can report a saved file after the editor has closed
+ * it.
+ */
 interface Commit {
   id: string
   /** By URI. */
@@ -29,11 +32,11 @@ interface Commit {
 export function sendBaselines(context: ExtensionContext, server: Server, walkthrough: WalkthroughFiles): LastCommit {
   /** By the URI of the repository. */
   let commits = new Map<string, Commit>()
-  let told: string | undefined
+  let sentState: string | undefined
   let extension: GitExtension | undefined
   let git: Git | undefined
 
-  const tell = serializeRuns(async () => {
+  const sendBaseline = serializeRuns(async () => {
     const known = commits
     commits = new Map()
     for (const repository of git?.repositories ?? []) {
@@ -50,33 +53,33 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
       .filter(([uri]) => isBaselineEnabled(Uri.parse(uri)))
     files.push(...(await walkthrough.readOriginals()))
     const state = JSON.stringify([Array.from(commits.values(), ({ id }) => id), files.map(([uri]) => uri)])
-    if (state === told) return
-    told = state
+    if (state === sentState) return
+    sentState = state
     await server.tell('whichrule/baseline', { files: Object.fromEntries(files) })
   })
 
   function connect(): Promise<void> {
     git = extension?.enabled ? extension.getAPI(1) : undefined
-    const watch = ({ state }: Repository) => context.subscriptions.push(state.onDidChange(tell))
+    const watch = ({ state }: Repository) => context.subscriptions.push(state.onDidChange(sendBaseline))
     git?.repositories.forEach(watch)
-    if (git) context.subscriptions.push(git.onDidOpenRepository(watch), git.onDidOpenRepository(tell))
-    return tell()
+    if (git) context.subscriptions.push(git.onDidOpenRepository(watch), git.onDidOpenRepository(sendBaseline))
+    return sendBaseline()
   }
 
   context.subscriptions.push(
     server.onDidStart(async () => {
-      told = undefined
-      if (extension) return tell()
+      sentState = undefined
+      if (extension) return sendBaseline()
       extension = await findGitExtension()
       if (extension) context.subscriptions.push(extension.onDidChangeEnablement(connect))
       await connect()
     }),
-    workspace.onDidOpenTextDocument(tell),
-    workspace.onDidChangeConfiguration(event => event.affectsConfiguration('whichrule.baseline') && tell()),
+    workspace.onDidOpenTextDocument(sendBaseline),
+    workspace.onDidChangeConfiguration(event => event.affectsConfiguration('whichrule.baseline') && sendBaseline()),
   )
   return {
     refresh: () => Promise.allSettled(git?.repositories.map(repository => repository.status()) ?? []),
-    whenSent: () => tell().then(() => Array.from(commits.keys(), root => Uri.parse(root))),
+    whenSent: () => sendBaseline().then(() => Array.from(commits.keys(), root => Uri.parse(root))),
     uriOf(uri) {
       const commit = git?.getRepository(Uri.parse(uri))?.state.HEAD?.commit
       return git && commit ? String(git.toGitUri(Uri.parse(uri), commit)) : uri
@@ -92,12 +95,13 @@ const openFiles = (): Uri[] =>
     .filter(document => document.uri.scheme === 'file' && isSentToServer(document))
     .map(({ uri }) => uri)
 
+/** Caches the committed content of the changed and open files that are not cached yet. New files are stored as null. */
 async function readCommit({ id, files, seen }: Commit, repository: Repository, open: readonly Uri[]): Promise<void> {
   const changes = CHANGE_LISTS.flatMap(list => repository.state[list])
   const urisOf = (gitChanges: typeof changes) =>
     gitChanges.flatMap(({ uri, originalUri }) => [String(uri), String(originalUri)])
   const isNew = (key: string) => !seen.has(key) && seen.add(key)
-  const changed = await thoseThatMatter(urisOf(changes).filter(uri => isNew(`changed ${uri}`)))
+  const changed = await filterBuildInputs(urisOf(changes).filter(uri => isNew(`changed ${uri}`)))
   const tracked = new Set(urisOf(changes.filter(({ status }) => status !== UNTRACKED)))
   for (const uri of changed) {
     if (!files.has(uri)) files.set(uri, tracked.has(uri) ? await contentIn(repository, id, uri) : null)
@@ -109,12 +113,12 @@ async function readCommit({ id, files, seen }: Commit, repository: Repository, o
   }
 }
 
-/** A template can read any file of its chart, and a kustomization any file that it names. */
-async function thoseThatMatter(uris: readonly string[]): Promise<readonly string[]> {
+/** Keeps the files that a build may read: manifests, all files in charts, and files that a kustomization mentions. */
+async function filterBuildInputs(uris: readonly string[]): Promise<readonly string[]> {
   if (uris.every(isManifestFileName)) return uris
   const [chartUris, kustomizations] = await Promise.all([findFiles('**/Chart.yaml'), readKustomizations()])
   const { chartFileOf } = findChartFolders([...chartUris.map(String), ...uris])
-  // The server drops a file whose name only happens to appear.
+  // A substring match is enough, because the server drops false positives.
   const mayBeNamed = (uri: string) => kustomizations.includes(Uri.parse(uri).path.replace(/.*\//, ''))
   return uris.filter(uri => isManifestFileName(uri) || chartFileOf(uri) !== undefined || mayBeNamed(uri))
 }

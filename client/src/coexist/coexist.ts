@@ -14,24 +14,22 @@ import { type DiagnosticKey, removeRepeatedDiagnostics } from './repeats.ts'
 
 const OTHER = 'redhat.vscode-yaml'
 
-/** The values of the enumeration would load the language client before it is needed. */
+/** A string type, because importing the enum's values would load the language client before it is needed. */
 type Source = `${DiagnosticCollectionSource}`
 
 /**
- * Works with Red Hat's YAML extension, which most people who write YAML have: problems that both report are shown once,
- * as that extension reports them. With the setting "always" the server omits syntax errors, for any other YAML
- * extension.
- *
- * A file that is shown can also have the problems that the server has sent for Check Workspace. These are hidden meanwhile.
+ * Creates the diagnostic collections, which hide two kinds of duplicates: problems that Red Hat's YAML extension also
+ * reports, and Check Workspace's pushed diagnostics for a file that also has pulled diagnostics. If otherYamlServer is
+ * "always", the server omits syntax errors instead, which works with any YAML extension.
  */
 export function coexistWithYamlExtension(
   context: ExtensionContext,
   pageAddress: (rule: string) => Uri,
 ): { diagnosticCollectionProvider: DiagnosticCollectionProvider } {
   const collections = new Map<Source, FilteredCollection>()
-  const shown = (uri: Uri, supported: readonly Diagnostic[]): Diagnostic[] => {
+  const shown = (uri: Uri, ownDiagnostics: readonly Diagnostic[]): Diagnostic[] => {
     const others = sharesWithOther(uri) ? languages.getDiagnostics(uri) : []
-    return removeRepeatedDiagnostics(supported, others, read).map(diagnostic => withPage(diagnostic, pageAddress))
+    return removeRepeatedDiagnostics(ownDiagnostics, others, read).map(diagnostic => withPage(diagnostic, pageAddress))
   }
   const shownIfNotPulled = (uri: Uri, pushed: readonly Diagnostic[]): Diagnostic[] =>
     collections.get('pull')?.has(uri) ? [] : shown(uri, pushed)
@@ -40,7 +38,7 @@ export function coexistWithYamlExtension(
       ? createFilteredCollection(collection, shown, uri => collections.get('push')?.filterAgain([uri]))
       : createFilteredCollection(collection, shownIfNotPulled, () => {})
   // VS Code has no event for an extension that becomes active, but one for its diagnostics.
-  const lent = lendSchema(OTHER)
+  const lent = createSchemaRegistrar(OTHER)
   context.subscriptions.push(
     languages.onDidChangeDiagnostics(({ uris }) => {
       if (!isInstalled()) return
@@ -106,11 +104,10 @@ const ADDRESS = `${SCHEME}://schema/audit-policy`
 const SCHEMA = JSON.stringify({ title: 'Kubernetes audit policy, checked by Whichrule' })
 
 /**
- * Offers the other YAML extension a schema for files with audit policies. Without one, it looks for a schema that does
- * not exist if its settings treat every file as Kubernetes, and reports that. Returns the function to call when the
- * extension may have been installed. It is asked once, when it is active.
+ * Returns a function that registers a permissive audit policy schema with the other YAML extension, once that is
+ * active. If its settings treat every file as Kubernetes, it would otherwise report a missing schema.
  */
-function lendSchema(extension: string): () => void {
+function createSchemaRegistrar(extension: string): () => void {
   let lent = false
   return () => {
     const yamlExtension = extensions.getExtension<Partial<SchemaApi> | undefined>(extension)

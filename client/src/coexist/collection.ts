@@ -1,8 +1,8 @@
 import type { Diagnostic, DiagnosticCollection, Uri } from 'vscode'
 
-/** A diagnostic collection that shows a part of what is put into it, and filters again when others change theirs. */
+/** A diagnostic collection that stores all diagnostics, but only displays the ones that pass a filter. */
 export interface FilteredCollection extends DiagnosticCollection {
-  /** For these files, or for all. */
+  /** Reapplies the filter to these files, or to all files. */
   filterAgain(uris?: readonly Uri[]): void
 }
 

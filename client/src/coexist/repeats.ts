@@ -26,7 +26,7 @@ const OTHER_SOURCE = 'YAML'
  * they begin.
  */
 export function removeRepeatedDiagnostics<D>(
-  supported: readonly D[],
+  ownDiagnostics: readonly D[],
   others: readonly D[],
   read: (diagnostic: D) => DiagnosticKey,
 ): D[] {
@@ -41,5 +41,5 @@ export function removeRepeatedDiagnostics<D>(
   const isRepeat = (diagnosticKey: DiagnosticKey): boolean =>
     (ABOUT_YAML.has(diagnosticKey.code) && isNear(diagnosticKey)) ||
     (ABOUT_STRUCTURE.has(diagnosticKey.code) && isSame(diagnosticKey))
-  return supported.filter(diagnostic => !isRepeat(read(diagnostic)))
+  return ownDiagnostics.filter(diagnostic => !isRepeat(read(diagnostic)))
 }

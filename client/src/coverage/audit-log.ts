@@ -9,7 +9,7 @@ import { renderAuditLogPage } from './page.ts'
 /** "Show What Fills an Audit Log" for the audit policy in the active file, or the one of a coverage page. */
 export function registerAuditLogCommand(context: ExtensionContext, server: Server, policies: Policies): void {
   const title = l10n.t('Audit log')
-  // Files change while they are written, so the page keeps the result.
+  // Logs keep growing, so the page stores the result instead of reading them again on each refresh.
   const panel = createPagePanel<LogResult>({
     context,
     server,

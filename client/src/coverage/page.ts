@@ -5,7 +5,7 @@ import { escapeHtml, notesHtml, renderPageHtml, sentencePartHtml, tableHtml } fr
 /** The command that reads audit logs, with the URI of the policy. */
 export const READ_LOG = 'whichrule.showAuditLog'
 
-/** Which rules and requests fill audit logs. */
+/** Renders the page that breaks down an audit log's volume by rule and request. */
 export function renderAuditLogPage(title: string, log: LogResult, nonce: string): string {
   const rows = log.rows.map(({ share, size, events, what, level }) => ({
     look: level === '' ? 'none' : 'all',
@@ -23,8 +23,8 @@ export function renderAuditLogPage(title: string, log: LogResult, nonce: string)
 }
 
 /**
- * What an audit policy records of the sensitive operations, beginning with what it does not log. With the URI of the
- * policy, the page offers to read audit logs.
+ * Renders the page that shows how an audit policy logs sensitive operations, with the unlogged operations first. With
+ * the policy's `uri`, the page offers to read audit logs.
  */
 export function renderCoveragePage(title: string, coverage: CoverageResult, nonce: string, uri?: string): string {
   const { summary = title, groups, note } = coverage

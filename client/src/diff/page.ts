@@ -3,7 +3,10 @@ import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
 import { escapeHtml, notesHtml, renderPageHtml, type SentencePart, sentencePartHtml } from '../page/html.ts'
 
-/** What the changes since the last commit open and close. `linkTo` names a place, and leads to it. */
+/**
+ * Renders the page that shows the effects of the changes since the last commit. `linkTo` creates the link for a
+ * location.
+ */
 export function renderDiffPage(
   title: string,
   { totals, blocks, notes }: DiffResult,

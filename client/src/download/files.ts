@@ -1,6 +1,5 @@
 /**
- * VS Code lets the user type in a file that the file system protects. So downloaded files open under a scheme of their own,
- * which is read-only.
+ * Opens downloaded files under a read-only URI scheme. File permissions alone do not stop VS Code from accepting edits.
  */
 import { Disposable, EventEmitter, type FileChangeEvent, FileSystemError, Uri, workspace } from 'vscode'
 

@@ -21,7 +21,7 @@ export interface RequestInput {
   questions?: readonly Question[]
   /** Shows the page that answers one of the questions. No request is chosen then. */
   openPage?(page: Page, about: string | undefined): void
-  /** The lines that continue a text. */
+  /** Returns the completions for a partly typed request. */
   complete?(text: string): Promise<readonly string[] | undefined>
   /** The server's answer to a request. */
   explain(request: string): Promise<ParsedInput | undefined>
@@ -37,7 +37,7 @@ const EDIT = { iconPath: new ThemeIcon('edit'), tooltip: l10n.t('Edit Request') 
  * For this many milliseconds after a keystroke, Enter accepts the typed text. VS Code may still show the rows of a
  * shorter text, with the best match first. If they are replaced at that moment, no row is selected.
  */
-const QUICK = 250
+const ACCEPT_TYPED_MS = 250
 
 const TYPED: RequestChoice = { kind: 'typed', label: '' }
 
@@ -67,13 +67,17 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
   // A browser would ask for permission to read the clipboard.
   if (env.uiKind === UIKind.Desktop)
     clipboardRequest(asking).then(clipboard => clipboard !== undefined && show({ clipboard }))
-  return chosen(picker, asking, examplesShown, () => {
+  return runPicker(picker, asking, examplesShown, () => {
     show({ typed: picker.value, said: undefined, completions: [] })
     evaluate()
   })
 }
 
-function chosen(
+/**
+ * Shows the picker and resolves with the accepted request, or undefined if it closes without one. An incomplete or
+ * invalid request keeps it open.
+ */
+function runPicker(
   picker: QuickPick<RequestItem>,
   asking: RequestInput,
   examplesShown: Promise<void>,
@@ -96,7 +100,7 @@ function chosen(
     })
     picker.onDidTriggerItemButton(({ item }) => put(item.choice?.request ?? ''))
     picker.onDidAccept(async () => {
-      const choice = Date.now() - typedAt < QUICK ? TYPED : await findAcceptedChoice(picker, examplesShown)
+      const choice = Date.now() - typedAt < ACCEPT_TYPED_MS ? TYPED : await findAcceptedChoice(picker, examplesShown)
       if (choice.kind === 'typed' && picker.value.trim() === '') return
       const start = startOf(choice)
       if (start !== undefined) return put(start)
@@ -105,7 +109,7 @@ function chosen(
         return asking.openPage?.(choice.question.page, choice.question.about)
       }
       const text = chosenRequest(choice, picker.value)
-      if (mayBeNone(choice) && isNone(await asking.explain(text))) return put(text)
+      if (needsValidation(choice) && isInvalidRequest(await asking.explain(text))) return put(text)
       resolve(text)
       picker.hide()
     })
@@ -144,9 +148,9 @@ function chosenRequest({ kind, request = '', question }: RequestChoice, typed: s
   return kind === 'typed' || kind === 'problem' ? typed.trim() : request
 }
 
-const isNone = (said: ParsedInput | undefined): boolean => !!said && 'problem' in said
+const isInvalidRequest = (said: ParsedInput | undefined): boolean => !!said && 'problem' in said
 
-const mayBeNone = ({ kind }: RequestChoice): boolean => kind === 'typed' || kind === 'problem'
+const needsValidation = ({ kind }: RequestChoice): boolean => kind === 'typed' || kind === 'problem'
 
 /** The clipboard's text, if it is a request. */
 async function clipboardRequest(asking: RequestInput): Promise<string | undefined> {

@@ -16,7 +16,10 @@ import { requestExplanation } from './session.ts'
 
 export type About = Omit<ExplainedRequest, 'request'> & { questions?: readonly Question[] }
 
-/** A code lens passes a URI and a position, a menu passes the editor's Uri, and the palette passes nothing. */
+/**
+ * Finds the file and object that Explain Match was invoked on, with its suggested queries. A code lens passes a URI and
+ * a position, a menu passes the editor's Uri, and the palette passes nothing.
+ */
 export async function findObjectToExplain(
   server: Server,
   of: unknown,
@@ -37,7 +40,7 @@ export async function findObjectToExplain(
   return { uri, ...(await server.ask<Questions | null>('whichrule/questions', params)) }
 }
 
-/** Each gets the file's URI, what the page is about, and the index of the document. */
+/** The command that opens each page. Its arguments are the file's URI, the workload or user, and the document index. */
 const PAGES: Readonly<Record<Page, string>> = {
   reach: 'whichrule.showReach',
   permissions: 'whichrule.showPermissions',

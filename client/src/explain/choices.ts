@@ -15,7 +15,7 @@ export interface RequestChoice {
   question?: Question
 }
 
-/** The part of the server's answer that choosing needs. */
+/** The part of the server's answer that the picker needs. */
 export type ParsedInput =
   | { problem: RequestProblem }
   | { answers: readonly ExplainedVerdicts[]; text?: string; deciding?: number }
@@ -54,7 +54,7 @@ export function listRequestChoices(offer: RequestSuggestion): ChoiceGroup[] {
   const groups = groupsFor(offer, text).filter(group => group.choices.length > 0)
   // A request that can be continued is unfinished, not wrong, so Enter continues it.
   const isUnfinished = !!offer.said && 'problem' in offer.said && (offer.completions ?? []).length > 0
-  // The answer for half a name would be about someone else. A port is whole, even if a longer one starts with it.
+  // No verdict is previewed for a half-typed name. A port counts as complete, even if it is a prefix of another port.
   const isInWord = !/[\s:/]\d+$/.test(text) && offer.completions?.some(line => !line.startsWith(`${text} `))
   if (text !== '' && !isUnfinished)
     return [{ heading: '', choices: [typedChoice(text, isInWord ? undefined : offer.said)] }, ...groups]
@@ -65,6 +65,7 @@ export function listRequestChoices(offer: RequestSuggestion): ChoiceGroup[] {
   return [alone, ...(others.length > 0 ? [{ ...first, choices: others }] : []), ...more]
 }
 
+/** Builds the picker's suggestion groups for the typed text. Groups can be empty. */
 function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
   const { recent, examples = [], clipboard, questions = [], completions = [] } = offer
   const contains = (request: string): boolean => request !== text && request.toLowerCase().includes(text.toLowerCase())

@@ -1,4 +1,4 @@
-/** What the page of an answer says, as data. */
+/** Builds the view model of the answer page. page.ts renders it as HTML. */
 
 import {
   formatFileLine,
@@ -63,7 +63,7 @@ export interface TreeRow {
   answer?: number
 }
 
-/** The verdict that decides comes first. Those of further kinds follow. */
+/** Builds the page's content: the deciding verdict first, then the verdicts of other policy kinds. */
 export function buildAnswerContent(explained: Explained, canDownload = false): AnswerContent {
   const { request, result, isAllowedByEdit } = explained
   if ('problem' in result) return { title: request, problem: result.problem }
@@ -79,14 +79,20 @@ export function buildAnswerContent(explained: Explained, canDownload = false): A
 
 const NOT_APPLIED = 'It is not applied to a cluster yet.'
 
-/** A pasted error is older than the edit, so it says nothing about how the cluster differs from the files. */
+/**
+ * Marks a verdict as allowed by the user's edit. Drops the notes that the cluster must differ from the files, because
+ * the pasted error predates the edit.
+ */
 const creditEdit = (verdict: Verdict, { clusterDifference = [] }: Explanation): Verdict => ({
   ...verdict,
   qualifier: 'with your edit',
   reasonNotes: [NOT_APPLIED, ...verdict.reasonNotes.filter(note => !clusterDifference.map(withPeriod).includes(note))],
 })
 
-/** A command has the verdict of the request that decides, unless it does not always send that request. */
+/**
+ * Derives a kubectl command's verdict from its deciding request. It becomes "Depends" if that request is only sent
+ * under a condition.
+ */
 function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 'text' | 'condition'>): Explanation {
   if (text === undefined || deciding.kind !== 'rbac') return deciding
   if (condition) return { ...deciding, word: 'Depends', reason: `It can fail if ${condition}. ${deciding.reason}` }
@@ -116,7 +122,10 @@ function toVerdict(explanation: Explanation, about: string, canDownload: boolean
   }
 }
 
-/** An open template is enabled. The verdict can then differ from that of the defaults, so this is not folded. */
+/**
+ * Names the chart values that were set to enable the open template. They can change the verdict, so this note is always
+ * visible.
+ */
 function describeSetValues(explanation: Explanation): string[] {
   const values = explanation.setValues ?? []
   return values.length > 0 ? [`This is with ${listAnd(values)}`] : []
@@ -130,10 +139,13 @@ function chooseQualifier({ kind, word, outcome }: Explanation): string {
 
 const GENERATED = 'This rule is generated from a marker.'
 
-/** It leads from a rule of a generated role to its marker in a Go file. */
+/** Checks whether a step links a generated role's rule to its kubebuilder marker. */
 const isMarkerNote = ({ role, uri }: TraceStep): boolean => role === 'note' && isGoFile(uri)
 
-/** The reason, a sentence for each end that denies a connection, and the markers of a generated rule, with their lines. */
+/**
+ * Lists a verdict's causes with their locations: the main reason, each end that denies a connection, and the markers of
+ * a generated rule.
+ */
 export function listCauses(explanation: Explanation): Cause[] {
   const [reason, ...reasonNotes] = listSentences(explanation)
   const denyingEnds = reasonNotes.filter(({ step }) => step)
@@ -169,7 +181,10 @@ interface Around {
   names: ReadonlyMap<string, string>
 }
 
-/** A row names its file if it differs from the one above. Rows that only group others do not. */
+/**
+ * Converts an outline row to a tree row. The file name is shown if it differs from the parent row's, except on groups
+ * and notes.
+ */
 function toTreeRow(row: OutlineRow, around: Around): TreeRow {
   if (!('step' in row)) {
     const children = row.children.map(child => toTreeRow(child, around))

@@ -14,10 +14,7 @@ import { visibleExplanations } from './explained.ts'
 import { buildMarksByUri, type LineRange, type Marks, type Note, TONES } from './marks.ts'
 import type { ExplainSession } from './session.ts'
 
-/**
- * This many lines outside the visible range also get notes, so that a policy with thousands of rules is as fast as a
- * small one.
- */
+/** Notes are only drawn within this many lines of the visible range, to keep policies with thousands of rules fast. */
 const MARGIN = 80
 
 const NOTHING: Marks = { matching: [], denying: [], faded: [], notes: [] }
@@ -26,7 +23,10 @@ const NOTHING: Marks = { matching: [], denying: [], faded: [], notes: [] }
 export function registerExplainDecorations(context: ExtensionContext, session: ExplainSession): void {
   const types = decorationTypes()
   let marks = new Map<string, Marks>()
-  /** The lines of the marks are outdated in these. VS Code moves what is drawn with the text, until the next answer. */
+  /**
+   * Documents edited since the last answer. Their marks have stale lines and are not redrawn; VS Code moves the
+   * existing decorations.
+   */
   const editedDocuments = new Set<TextDocument>()
 
   const draw = (editor: TextEditor) => {
@@ -39,7 +39,7 @@ export function registerExplainDecorations(context: ExtensionContext, session: E
     for (const tone of TONES)
       editor.setDecorations(
         types[tone],
-        inView.filter(note => note.tone === tone).map(note => behind(editor, note)),
+        inView.filter(note => note.tone === tone).map(note => toLineEndDecoration(editor, note)),
       )
   }
   context.subscriptions.push(
@@ -90,7 +90,7 @@ const noteType = (color: string) =>
 
 const rangeOf = ({ first, last }: LineRange): Range => new Range(first, 0, last, Number.MAX_SAFE_INTEGER)
 
-const behind = ({ document }: TextEditor, { line, text, hover }: Note): DecorationOptions => ({
+const toLineEndDecoration = ({ document }: TextEditor, { line, text, hover }: Note): DecorationOptions => ({
   range: document.lineAt(line).range,
   renderOptions: { after: { contentText: text } },
   hoverMessage: hover.map(reason => new MarkdownString().appendText(reason)),

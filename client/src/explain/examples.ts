@@ -5,8 +5,8 @@ import type { ExplainedRequest } from './explained.ts'
 type Asked = Omit<ExplainedRequest, 'request'>
 
 /**
- * Lists requests that the asked policies decide. If no object is asked, or it decides none, there are also some for the
- * accounts and workloads of the files, so that the box needs no invented names.
+ * Lists example requests for the policies at the cursor. Unless one object provides examples, it adds requests built
+ * from the files' service accounts and workloads, so that the examples use real names.
  */
 export async function listExamples(server: Pick<Server, 'ask'>, { uri, kind, document }: Asked): Promise<string[]> {
   const textDocument = { uri }

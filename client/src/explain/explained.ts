@@ -23,14 +23,14 @@ export interface Explained extends ExplainedRequest {
 /** The server's answer, ready to show. The selected answer stays selected while the request and the number of answers are the same. */
 export function toExplainedState(
   question: ExplainedRequest,
-  said: ExplainResult | undefined,
+  response: ExplainResult | undefined,
   before?: Explained,
 ): Explained {
-  if (!said) return { ...question, result: { problem: 'The language server has not read this file yet.' } }
-  if ('problem' in said) return { ...question, result: { problem: said.problem.message } }
-  const { request: _, ...answers } = said
+  if (!response) return { ...question, result: { problem: 'The language server has not read this file yet.' } }
+  if ('problem' in response) return { ...question, result: { problem: response.problem.message } }
+  const { request: _, ...answers } = response
   const last = before?.request === question.request ? before : undefined
-  return { ...question, result: { ...answers, chosen: chosenOf(said, last) } }
+  return { ...question, result: { ...answers, chosen: chosenOf(response, last) } }
 }
 
 function chosenOf({ answers, deciding }: Answers, before: Explained | undefined): number {
@@ -56,7 +56,7 @@ export const canLog = (explained: Explained): boolean =>
   visibleExplanations(explained).some(({ kind }) => kind === 'audit-policy')
 
 /** Rewrites every URI, because the server may encode URIs differently than the editor. */
-export function rewriteAnswerUris(said: Answers, rewritten: (uri: string) => string): Answers {
+export function rewriteAnswerUris(response: Answers, rewritten: (uri: string) => string): Answers {
   const step = ({ uri, steps, ...rest }: TraceStep): TraceStep => ({
     ...rest,
     uri: rewritten(uri),
@@ -67,9 +67,9 @@ export function rewriteAnswerUris(said: Answers, rewritten: (uri: string) => str
     uri: rewritten(titledExplanation.uri),
     trace: titledExplanation.trace.map(step),
   })
-  const answers = said.answers.map(({ title, explanations }) => ({
+  const answers = response.answers.map(({ title, explanations }) => ({
     title,
     explanations: explanations.map(explanation),
   }))
-  return { ...said, answers }
+  return { ...response, answers }
 }

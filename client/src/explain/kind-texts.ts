@@ -90,7 +90,7 @@ export function requestTextsForKinds(kinds: readonly string[]): KindTexts {
   return { ...ANY, forms: [...forms.values()] }
 }
 
-/** The kinds under which requests are remembered. New ones are stored under the first. */
+/** Returns the storage keys of the kinds' request histories. New requests are stored under the first key. */
 export function historyKeysForKinds(kinds: readonly string[]): [string, ...string[]] {
   const [first = ANY.history, ...others] = new Set(kinds.map(kind => (BY_KIND[kind] ?? ANY).history))
   return [first, ...others]

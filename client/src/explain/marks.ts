@@ -30,7 +30,10 @@ export const TONES = ['denied', 'match', 'near', 'other'] as const
 
 export type Tone = (typeof TONES)[number]
 
-/** If a request is not allowed, the direction or the check that allows it does not decide. */
+/**
+ * Returns the top-level steps that explain the verdict. For example, if ingress denies a connection, the allowing
+ * egress step is dropped.
+ */
 function decidingBranches({ word, trace }: Explanation): TraceStep[] {
   if (word === 'Not logged' || RESULT_OF_WORD[word] === 'match') return trace
   const notAllowing = trace.filter(({ result }) => result !== 'match')
@@ -38,17 +41,23 @@ function decidingBranches({ word, trace }: Explanation): TraceStep[] {
   return word === 'Depends' && notAllowing.length === 0 ? trace : notAllowing
 }
 
-/** The steps with notes. Conditions have none, because the reason of their rule names the one that decides. */
-const notable = (trace: readonly TraceStep[]): TraceStep[] =>
+/**
+ * Flattens a trace to its policy and rule steps. Conditions get no decoration, because the rule's reason already names
+ * the deciding condition.
+ */
+const listDecoratableSteps = (trace: readonly TraceStep[]): TraceStep[] =>
   trace.flatMap(step => [
     ...(step.role === 'policy' || step.role === 'rule' ? [step] : []),
     // Objects that are about other pods or users decide nothing.
-    ...(step.role === 'group' && step.result === 'not-reached' ? [] : notable(step.steps ?? [])),
+    ...(step.role === 'group' && step.result === 'not-reached' ? [] : listDecoratableSteps(step.steps ?? [])),
   ])
 
-/** The order of an audit policy's rules matters, so each tells why it does not match. A mount has no rules to leave out. */
+/**
+ * Selects the steps to decorate. Audit policies show every rule, because order matters, and mounts show every step.
+ * Other kinds only show the important steps and near misses.
+ */
 function findMarkedSteps(explanation: Explanation): TraceStep[] {
-  const steps = notable(decidingBranches(explanation))
+  const steps = listDecoratableSteps(decidingBranches(explanation))
   if (explanation.kind === 'audit-policy' || explanation.kind === 'csi-driver') return steps
   const rows = listVisibleRows(outlineAnswer(explanation)).filter(
     ({ importance, step }) => importance !== 'other' || isNear(step),
@@ -101,7 +110,7 @@ function marksOfText(steps: readonly TonedStep[]): Marks {
 /** A matching rule with its conditions, but not the policy that contains it. */
 const isMatch = ({ role, result }: TraceStep): boolean => role === 'rule' && result === 'match'
 
-/** Each line once, because overlapping backgrounds would be darker. */
+/** Removes nested and duplicate ranges, because overlapping backgrounds would be darker. */
 const outermost = (lines: readonly LineRange[]): LineRange[] =>
   lines.filter(({ first, last }, index) =>
     lines.every((otherRange, at) => {
@@ -111,7 +120,10 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
     }),
   )
 
-/** What to show first: the rules that match. If nothing is allowed, near misses and what denies the request. */
+/**
+ * Lists the steps that explain the verdict, most relevant first: matching rules, or for "Denied", denying rules and
+ * near misses.
+ */
 export function findDecidingSteps(explanation: Explanation): TraceStep[] {
   const steps = findMarkedSteps(explanation)
   if (explanation.word !== 'Denied') return [isMatchingRule, isNear, isMatch].flatMap(isFirst => steps.filter(isFirst))
@@ -124,7 +136,10 @@ export function findDecidingSteps(explanation: Explanation): TraceStep[] {
   ]
 }
 
-/** A subject or a pod without policies also matches, but neither has conditions or an effect to tell. */
+/**
+ * Checks for a real matching rule. This excludes a matching subject or a pod without policies, which have no conditions
+ * or effect to show.
+ */
 const isMatchingRule = (step: TraceStep): boolean =>
   isMatch(step) && (step.brief !== undefined || (step.steps ?? []).some(({ result }) => result === 'match'))
 

@@ -19,7 +19,10 @@ export const ANSWER_COMMANDS = {
 export const WELCOME_HTML = `<p>Paste an error to see which rule decides, and how to allow it.</p>
 <p>${buttonHtml('Explain Match', { command: ANSWER_COMMANDS.explain })}</p>`
 
-/** `editsHtml` takes the place of the buttons that ask for edits. `advice` is what is left to do after an applied edit. */
+/**
+ * Renders an answer. `editsHtml` replaces the buttons that request edits. `advice` lists the manual steps after an
+ * applied edit.
+ */
 export function answerHtml(
   explained: Explained,
   canDownload: boolean,
@@ -86,7 +89,10 @@ const ROW_SIGNS: Readonly<Record<TreeRow['sign'], { sign: string; spoken: string
   depends: { sign: SIGNS.depends, spoken: 'depends' },
 }
 
-/** The id of a row is made of its labels and results, so it stays folded or unfolded until its result changes. */
+/**
+ * Renders the rule tree. Row IDs consist of labels and results, so a row keeps its expanded state until its result
+ * changes.
+ */
 function rowsHtml(rows: readonly TreeRow[], parentId: string): string {
   const items = rows.map((row, index) => {
     const namesakes = rows.slice(0, index).filter(({ label }) => label === row.label)

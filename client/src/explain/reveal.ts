@@ -18,10 +18,7 @@ export async function revealDecidingRule(explanations: readonly Explanation[]): 
 
 const rangeOf = ({ start, end }: PlainRange): Range => new Range(start.line, start.character, end.line, end.character)
 
-/**
- * Shows a condition, in an editor that already has the file if there is one. The page keeps the focus for the
- * keyboard.
- */
+/** Reveals a range, preferably in an editor that already shows the file. The webview keeps the keyboard focus. */
 export async function revealRange(uri: string, place: PlainRange): Promise<void> {
   const shown = window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri)
   const document = shown?.document ?? (await workspace.openTextDocument(Uri.parse(uri, true)))
@@ -37,7 +34,10 @@ export async function revealRange(uri: string, place: PlainRange): Promise<void>
   editor.revealRange(range, TextEditorRevealType.InCenterIfOutsideViewport)
 }
 
-/** After a click in a page, the page stays visible. It may only become active after its link has run. */
+/**
+ * Picks an editor column that does not cover the active webview. A clicked webview may only become active after its
+ * link has run.
+ */
 function besidePages(): ViewColumn {
   const { activeTabGroup, all: tabGroups } = window.tabGroups
   if (!(activeTabGroup.activeTab?.input instanceof TabInputWebview)) return activeTabGroup.viewColumn

@@ -25,8 +25,8 @@ export interface ExplainSession {
 }
 
 /**
- * Follows the files: asks again after each change, after a server restart, and after changed settings. The answer
- * stays with its question, whichever file is active.
+ * Stores the current request and keeps its answer up to date, by asking again after edits, server restarts and settings
+ * changes. Switching to another file does not change the answer.
  */
 export function createExplainSession(context: ExtensionContext, server: Server, policies: Policies): ExplainSession {
   const changed = new EventEmitter<Explained | undefined>()
@@ -50,7 +50,7 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
       ? toExplainedState(asked, await requestExplanation(server, asked), current)
       : { ...asked, result: { problem: l10n.t('{0} no longer exists.', fileNameOfUri(asked.uri)) } }
     const isAllowedByEdit = beforeEdits?.word === 'Denied' && decidingWord(next) === 'Allowed'
-    // After a further edit, its lines are outdated, and the next answer is already asked for.
+    // An answer that predates the latest edit has stale lines, and is dropped. A refresh is already queued.
     if (asked === question && editCount === editCountBefore) show({ ...next, isAllowedByEdit })
   })
   const isAbout = (uri: { toString(): string }): boolean => question?.uri === uri.toString()
@@ -114,6 +114,8 @@ export async function requestExplanation(
   server: Server,
   { uri, request, document }: ExplainedRequest,
 ): Promise<ExplainResult | undefined> {
-  const said = await server.ask<ExplainResult>('whichrule/explain', { textDocument: { uri }, request, document })
-  return said && 'answers' in said ? rewriteAnswerUris(said, serverUri => String(server.uriOf(serverUri))) : said
+  const response = await server.ask<ExplainResult>('whichrule/explain', { textDocument: { uri }, request, document })
+  return response && 'answers' in response
+    ? rewriteAnswerUris(response, serverUri => String(server.uriOf(serverUri)))
+    : response
 }

@@ -69,7 +69,7 @@ export function createExplainView(
   )
   return {
     async show() {
-      // `view.show` does not tell when the view has taken its room from the editor.
+      // Unlike `view.show`, this command can be awaited until the editor has been resized.
       await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`)
     },
   }

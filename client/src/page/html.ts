@@ -21,8 +21,8 @@ interface PageParts {
 }
 
 /**
- * A page without external resources. Only styles and a script with the nonce apply, links and buttons run commands, and the colors
- * are those of the editor's theme.
+ * Renders a complete webview page in the editor's theme. Its Content Security Policy blocks everything but the styles
+ * and the script with the nonce.
  */
 export function renderPageHtml({ title, nonce, body, script = '' }: PageParts): string {
   const policy = `default-src 'none'; style-src 'nonce-${nonce}'; script-src 'nonce-${nonce}'`

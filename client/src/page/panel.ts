@@ -15,7 +15,7 @@ import type { Server } from '../server.ts'
 import { runListedCommand } from './buttons.ts'
 import { REVEAL } from './html.ts'
 
-/** A page next to the files that is updated with them. It also works in a browser. */
+/** A webview panel that refreshes when the files change. It also works in a browser. */
 export interface Panel<Q> {
   show(title: string, question: Q): Promise<void>
 }
@@ -35,7 +35,7 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
   const listedCommands = [REVEAL, ...(source.commands ?? [])]
   let panel: WebviewPanel | undefined
   let question: { asked: Q } | undefined
-  // The same for all pages, so that VS Code does not load a page again that has not changed.
+  // The nonce is reused across refreshes, so that VS Code does not reload an unchanged page.
   const nonce = newNonce()
 
   let asking: CancellationTokenSource | undefined

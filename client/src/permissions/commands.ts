@@ -8,7 +8,7 @@ import { addRequestToHistory } from '../explain/history.ts'
 import { HOLDERS_TEXTS } from '../explain/kind-texts.ts'
 import { createPagePanel } from '../page/panel.ts'
 import type { Server } from '../server.ts'
-import { completeAccess, type HoldersTold, previewHolders, removeUser } from './holders.ts'
+import { completeAccess, type HoldersResponse, previewHolders, removeUser } from './holders.ts'
 import { renderHoldersPage, renderPermissionsPage } from './page.ts'
 import { parseUserAndGroups } from './who.ts'
 
@@ -43,7 +43,7 @@ export function registerPermissionCommands(context: ExtensionContext, server: Se
       const uri = await addressed(of)
       if (uri === undefined) return
       const about = { textDocument: { uri }, kind: 'rbac', document }
-      const request = typeof question === 'string' ? question : await askForAct(context, server, about)
+      const request = typeof question === 'string' ? question : await askForAccessRequest(context, server, about)
       if (request !== undefined) await panel.show(l10n.t('Who has access'), { uri, request })
     }),
   )
@@ -57,17 +57,17 @@ async function pageFor(
 ): Promise<string | undefined> {
   const textDocument = { uri: question.uri }
   if ('who' in question) {
-    const told = await server.ask<Limited<Permissions> | null>(
+    const response = await server.ask<Limited<Permissions> | null>(
       'whichrule/permissions',
       { textDocument, ...question.who },
       token,
     )
-    return told ? renderPermissionsPage(titleOf(question.who), told, nonce, server.canDownload()) : undefined
+    return response ? renderPermissionsPage(titleOf(question.who), response, nonce, server.canDownload()) : undefined
   }
   const { request } = question
-  const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument, request }, token)
-  return told && 'holders' in told
-    ? renderHoldersPage(l10n.t('Who can {0}', told.title), told, nonce, server.canDownload())
+  const response = await server.ask<HoldersResponse>('whichrule/holders', { textDocument, request }, token)
+  return response && 'holders' in response
+    ? renderHoldersPage(l10n.t('Who can {0}', response.title), response, nonce, server.canDownload())
     : undefined
 }
 
@@ -102,7 +102,7 @@ async function askForWho(server: Server, uri: string): Promise<Who | undefined> 
 }
 
 /** Asks for a request. The picker shows while typing who can send it. */
-async function askForAct(
+async function askForAccessRequest(
   context: ExtensionContext,
   server: Server,
   about: { textDocument: { uri: string } },
@@ -114,7 +114,7 @@ async function askForAct(
     texts: HOLDERS_TEXTS,
     start: '',
     recent,
-    // The user of an example would be the answer.
+    // A "who can" query has no user, so it is removed from the examples.
     examples: examples().then(lines => [...new Set([...lines.map(removeUser), 'get secrets'])]),
     complete: text => completeAccess(server, textDocument.uri, text),
     explain: text => previewHolders(server, textDocument.uri, text),

@@ -8,24 +8,24 @@ import { WHO_CAN } from '../../../server/src/lsp/who-can.ts'
 import type { ParsedInput } from '../explain/choices.ts'
 import type { Server } from '../server.ts'
 
-export type HoldersTold = (Limited<Holders> & { title: string }) | { problem: RequestProblem } | null
+export type HoldersResponse = (Limited<Holders> & { title: string }) | { problem: RequestProblem } | null
 
 /** The page has the complete lists. */
 const PREVIEW_LIMIT: ListLimit = { most: 3, kept: 2 }
 
 /** Who has access, in one line for an input box. */
 export async function previewHolders(server: Server, uri: string, request: string): Promise<ParsedInput> {
-  const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument: { uri }, request })
-  if (!told || 'problem' in told) return told ?? null
-  const names = [...new Set(told.holders.map(formatHolderName))]
-  const who = names.length > 0 ? listFirstTexts(names, PREVIEW_LIMIT) : `no one, according to ${formatSource(told)}`
-  const byOtherVerbs = new Set(told.byOtherVerbs?.map(holder => `${formatHolderName(holder)} with ${holder.verb}`))
-  const parts = [who, ...shortenList([...byOtherVerbs], PREVIEW_LIMIT), ...formatDependsOnLines(told.dependsOn)]
+  const response = await server.ask<HoldersResponse>('whichrule/holders', { textDocument: { uri }, request })
+  if (!response || 'problem' in response) return response ?? null
+  const names = [...new Set(response.holders.map(formatHolderName))]
+  const who = names.length > 0 ? listFirstTexts(names, PREVIEW_LIMIT) : `no one, according to ${formatSource(response)}`
+  const byOtherVerbs = new Set(response.byOtherVerbs?.map(holder => `${formatHolderName(holder)} with ${holder.verb}`))
+  const parts = [who, ...shortenList([...byOtherVerbs], PREVIEW_LIMIT), ...formatDependsOnLines(response.dependsOn)]
   const verdict = truncate(parts.join(' · '), DISPLAY_LIMITS.permissionPreview)
   return { answers: [{ explanations: [{ verdict }] }] }
 }
 
-/** Continues a question about who has access. It offers no user, because that is the answer. */
+/** Completes a "who can" query, without the completions that name a user. */
 export async function completeAccess(server: Server, uri: string, question: string): Promise<string[]> {
   const [start = ''] = WHO_CAN.exec(question) ?? []
   const request = question.slice(start.length)

@@ -46,7 +46,7 @@ function rowHtml(title: string, row: readonly Entry[], columns: readonly string[
   return `<tr><th scope="row">${head}</th>${cells.join('')}</tr>`
 }
 
-/** Leads to the first rule that grants the verb, and names all of them. */
+/** Renders a cell that links to the first rule that grants the verb. Its tooltip lists all granting rules. */
 function cellHtml(same: readonly Entry[]): string {
   const [first] = same
   if (!first) return ''

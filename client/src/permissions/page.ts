@@ -13,7 +13,7 @@ import type { Limited } from '../../../server/src/lsp/protocol.ts'
 import { answerNotesHtml, escapeHtml, linkHtml, notesHtml, renderPageHtml, tableHtml } from '../page/html.ts'
 import { DANGER, renderPermissionMatrix } from './matrix.ts'
 
-/** What a user can do: a table of resources and verbs, and what its dangerous cells allow. */
+/** Renders a user's permissions as a table of resources and verbs, followed by the dangers. */
 export function renderPermissionsPage(
   title: string,
   { groups, permissions, ...notes }: Limited<Permissions>,
@@ -85,7 +85,7 @@ const notesOf = ({ leftOut, dependsOn, ...about }: Omit<Limited<Holders>, 'holde
   ...formatTargetNotes(about),
 ]
 
-/** What Kubernetes itself grants is the same for all files, so it is one closed row. */
+/** Renders Kubernetes' default grants as one collapsed section, because they do not depend on the files. */
 function foldDefaults(grants: readonly string[]): string {
   if (grants.length === 0) return ''
   const list = notesHtml(grants.map(grant => `${escapeHtml(grant)}.`))

@@ -19,7 +19,7 @@ export function registerReachCommand(context: ExtensionContext, server: Server):
     const editor =
       editors.find(candidateEditor => candidateEditor?.document.uri.toString() === uri) ?? window.activeTextEditor
     if (!editor || !isManifest(editor.document))
-      return tell(l10n.t('Open a manifest first. It determines which files are read.'))
+      return showInformation(l10n.t('Open a manifest first. It determines which files are read.'))
     const workloadsResult = await workloadsAt(editor, server)
     const scope =
       workload && workloadsResult?.workloads.includes(workload) ? { workload } : (workloadsResult?.here ?? {})
@@ -33,7 +33,7 @@ export function registerReachCommand(context: ExtensionContext, server: Server):
 
 const isManifest = ({ languageId }: TextDocument): boolean => LANGUAGES.includes(languageId)
 
-const tell = (message: string): void => void notify('information', message)
+const showInformation = (message: string): void => void notify('information', message)
 
 /** The server may not run yet, because a file without policies does not start it. */
 async function workloadsAt({ document, selection }: TextEditor, server: Server): Promise<WorkloadsResult | undefined> {
@@ -43,7 +43,7 @@ async function workloadsAt({ document, selection }: TextEditor, server: Server):
   return (await server.ask<WorkloadsResult | null>('whichrule/workloads', params)) ?? undefined
 }
 
-/** The result shows the allowed connections for the current files, and updates them after each change. */
+/** Creates the panel of allowed connections, and returns the function that shows it for a scope. */
 function openPanel(context: ExtensionContext, server: Server): (uri: string, scope: DiagramScope) => Promise<void> {
   const page = openPage<{ uri: string; scope: DiagramScope }>({
     context,

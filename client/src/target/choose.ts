@@ -1,14 +1,14 @@
 import { l10n, type QuickPickItem, QuickPickItemKind, ThemeIcon, Uri, window, workspace } from 'vscode'
 import type { CurrentTarget, SelectedTarget, TargetOffer } from '../../../server/src/lsp/protocol.ts'
-import { askForNamespaceOrRelease, type Choosing, chooseValuesFiles, saveTarget } from './release.ts'
+import { askForNamespaceOrRelease, chooseValuesFiles, saveTarget, type TargetPickerContext } from './release.ts'
 import { formatCurrentTarget, lastUriSegment } from './texts.ts'
 
 interface ActionItem extends QuickPickItem {
   run?(): PromiseLike<unknown>
 }
 
-/** The settings of the current target come first, and then the other targets. */
-export async function showTargetPicker(choosing: Choosing): Promise<void> {
+/** Shows the target picker: "Automatic", the current target's settings, and then all targets. */
+export async function showTargetPicker(choosing: TargetPickerContext): Promise<void> {
   const { server, textDocument } = choosing
   const items = Promise.all([
     server.ask<CurrentTarget | null>('whichrule/currentTarget', { textDocument }),
@@ -34,7 +34,7 @@ const section = (label: string, items: readonly ActionItem[]): ActionItem[] =>
 
 const keyOf = ({ name, kustomize, helm, context }: SelectedTarget = {}) => name ?? kustomize ?? helm ?? context
 
-function itemsOf(choosing: Choosing, current: CurrentTarget, offers: readonly TargetOffer[]): ActionItem[] {
+function itemsOf(choosing: TargetPickerContext, current: CurrentTarget, offers: readonly TargetOffer[]): ActionItem[] {
   const toItem = ({ source, title, description, selection }: TargetOffer): ActionItem => {
     const isNow = current.isSelected && keyOf(selection) === keyOf(current.selection)
     return {
@@ -64,36 +64,38 @@ function itemsOf(choosing: Choosing, current: CurrentTarget, offers: readonly Ta
   ]
 }
 
-function settingsOf(choosing: Choosing, { selection, configuration, objectsUri }: CurrentTarget): ActionItem[] {
+/** Lists the picker's actions for the current target, such as changing a chart's values or saving the target. */
+function settingsOf(
+  choosing: TargetPickerContext,
+  { selection, configuration, objectsUri }: CurrentTarget,
+): ActionItem[] {
   if (!selection) return []
   const item = (icon: string, label: string, description: string, run: ActionItem['run']): ActionItem => ({
     ...{ label, description, run },
     iconPath: new ThemeIcon(icon),
   })
-  // After a change, it is no longer what the configuration has under this name.
-  const { name, ...defaultReleaseOptions } = selection
+  // The name is dropped, because a modified target no longer matches its entry in .whichrule.yaml.
+  const { name, ...unnamedTarget } = selection
   const open = l10n.t('as the question tells')
-  const values = ['values.yaml', ...(defaultReleaseOptions.values ?? []).map(lastUriSegment)].join(' + ')
+  const values = ['values.yaml', ...(unnamedTarget.values ?? []).map(lastUriSegment)].join(' + ')
   const ofChart = [
-    item('files', l10n.t('Values Files...'), values, () =>
-      chooseValuesFiles(choosing, defaultReleaseOptions, 'always'),
+    item('files', l10n.t('Values Files...'), values, () => chooseValuesFiles(choosing, unnamedTarget, 'always')),
+    item('tag', l10n.t('Release Name...'), unnamedTarget.release ?? open, () =>
+      askForNamespaceOrRelease(choosing, unnamedTarget, 'release'),
     ),
-    item('tag', l10n.t('Release Name...'), defaultReleaseOptions.release ?? open, () =>
-      askForNamespaceOrRelease(choosing, defaultReleaseOptions, 'release'),
-    ),
-    item('symbol-namespace', l10n.t('Namespace...'), defaultReleaseOptions.namespace ?? open, () =>
-      askForNamespaceOrRelease(choosing, defaultReleaseOptions, 'namespace'),
+    item('symbol-namespace', l10n.t('Namespace...'), unnamedTarget.namespace ?? open, () =>
+      askForNamespaceOrRelease(choosing, unnamedTarget, 'namespace'),
     ),
   ]
   return [
-    ...(defaultReleaseOptions.helm === undefined ? [] : ofChart),
+    ...(unnamedTarget.helm === undefined ? [] : ofChart),
     ...(objectsUri === undefined
       ? []
       : [item('go-to-file', l10n.t('Open Its Objects'), '', () => window.showTextDocument(Uri.parse(objectsUri)))]),
     ...(name === undefined
       ? [
           item('save', l10n.t('Save to .whichrule.yaml...'), '', () =>
-            saveTarget(choosing, defaultReleaseOptions, Uri.parse(configuration)),
+            saveTarget(choosing, unnamedTarget, Uri.parse(configuration)),
           ),
         ]
       : []),

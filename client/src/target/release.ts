@@ -1,4 +1,4 @@
-/** The steps after the first list: the values, name and namespace of a release, and saving a choice. */
+/** The target picker's follow-up prompts: a release's values files, name and namespace, and saving a target. */
 import { l10n, type QuickPickItem, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode'
 import { isDns1123Label, isDns1123Subdomain } from '../../../server/src/kubernetes/names.ts'
 import type { SelectedTarget } from '../../../server/src/lsp/protocol.ts'
@@ -6,16 +6,18 @@ import { askForText, notify } from '../notifications.ts'
 import type { Server } from '../server.ts'
 import { lastUriSegment, suggestTargetName } from './texts.ts'
 
-export interface Choosing {
+export interface TargetPickerContext {
   server: Server
   textDocument: { uri: string }
   /** null: the open file selects the target. */
   select(selection: SelectedTarget | null): Promise<void>
 }
 
-/** Files that were selected before keep their order, and new ones override them. */
+/**
+ * Lets the user pick a chart's values files. Previously selected files keep their order, and new files take precedence.
+ */
 export async function chooseValuesFiles(
-  { server, textDocument, select }: Choosing,
+  { server, textDocument, select }: TargetPickerContext,
   selection: SelectedTarget,
   when: 'always' | 'if found',
 ): Promise<void> {
@@ -60,7 +62,7 @@ const NAMES = {
 }
 
 export async function askForNamespaceOrRelease(
-  { select }: Choosing,
+  { select }: TargetPickerContext,
   selection: SelectedTarget,
   key: keyof typeof NAMES,
 ) {
@@ -74,7 +76,11 @@ export async function askForNamespaceOrRelease(
   if (text !== undefined) await select({ ...selection, [key]: text || undefined })
 }
 
-export async function saveTarget({ server, textDocument, select }: Choosing, given: SelectedTarget, file: Uri) {
+export async function saveTarget(
+  { server, textDocument, select }: TargetPickerContext,
+  given: SelectedTarget,
+  file: Uri,
+) {
   const name = await askForText({
     title: l10n.t('Enter a name for the target'),
     value: suggestTargetName(given),

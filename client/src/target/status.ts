@@ -6,7 +6,7 @@ import { serializeRuns } from '../serially.ts'
 import type { Server } from '../server.ts'
 import { formatTargetStatus, isWorthShowing } from './texts.ts'
 
-/** Shows in the status bar what the answers in the active file are about. A click selects something else. */
+/** Shows the active file's target in the status bar. A click opens the target picker. */
 export function showTargetStatus(context: ExtensionContext, server: Server, policies: Policies): void {
   const item = window.createStatusBarItem('whichrule.target', StatusBarAlignment.Right, 100)
   item.name = l10n.t('Whichrule: Target')

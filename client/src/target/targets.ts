@@ -15,7 +15,7 @@ interface Selected {
 
 const SELECTED = 'whichrule.target'
 
-/** Lets the user select what answers are about, and remembers it for the workspace. kubectl only runs in a trusted one. */
+/** Registers the target picker, and persists its selection per workspace. Live clusters require a trusted workspace. */
 export function registerTargetCommands(context: ExtensionContext, server: Server, policies: Policies): void {
   const read = new EventEmitter<Uri>()
 

@@ -26,7 +26,10 @@ const shortList = (texts: readonly string[]): readonly string[] =>
 export const isWorthShowing = ({ names, gaps, isSelected }: CurrentTarget): boolean =>
   names.length > 0 || gaps.length > 0 || isSelected
 
-/** A pin shows that the user has selected it, and a warning that a part of it is not known. */
+/**
+ * Formats the status bar item. A pin marks a manually selected target, and a warning marks sources that could not be
+ * read.
+ */
 export function formatTargetStatus(current: CurrentTarget): { text: string; tooltip: string } {
   const { names, isSelected, assumptions, gaps } = current
   const about =

@@ -11,7 +11,7 @@ interface Step {
   run(uri: string): PromiseLike<unknown>
 }
 
-/** By their ids in package.json. Each works without those before it. */
+/** The steps by their IDs in package.json. They can run in any order. */
 const STEPS: Readonly<Record<string, Step>> = {
   write: { run: suggestAuditPolicies },
   match: {
@@ -55,7 +55,7 @@ export function offerWalkthrough(context: ExtensionContext, server: Server, file
   )
 }
 
-/** A step is done when its answer is there. A command would also count if it is canceled. */
+/** Marks walkthrough steps as done when their answer appears. A command trigger would also fire if the user cancels. */
 export function completeSteps(request: string, explanations: readonly Explanation[]): void {
   for (const { kind } of explanations) commands.executeCommand('setContext', `whichrule.answered.${kind}`, true)
   const isAllowed = explanations.some(({ outcome }) => 'allowed' in outcome && outcome.allowed === true)

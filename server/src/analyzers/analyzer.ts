@@ -25,7 +25,10 @@ import type { Reference } from './reference.ts'
 import type { Risk } from './risk.ts'
 import { createRuleMemo, type Rule, type RuleInfo } from './rule.ts'
 
-/** All knowledge about one kind of policy. The type of its model is hidden in the functions. */
+/**
+ * The interface for one kind of policy, such as RBAC: detection, validation, lint rules, queries and editor features.
+ * Its model type is hidden behind these functions.
+ */
 export interface Analyzer {
   id: AnalyzerId
   /** The title of its answers: "Audit". */
@@ -35,15 +38,15 @@ export interface Analyzer {
   kinds: readonly string[]
   detection: Detection
   rules: readonly RuleInfo[]
-  /** What kubectl and kube-apiserver say about the object. */
+  /** Returns the errors and warnings of kubectl and kube-apiserver for the object. */
   validate(object: KubernetesObject, context: CheckContext): Finding[]
-  /** The same, and the findings of the rules. */
+  /** Returns the findings of `validate` and of the lint rules. */
   check(object: KubernetesObject, context: CheckContext): Finding[]
   /** The risks of replacing `before` with `after`, which the author has to decide; [] if the change is safe. */
   risks(before: KubernetesObject, after: KubernetesObject, context: CheckContext): Risk[]
   questions: QuestionSupport
   editing: Editing
-  /** Absent if each object is independent of the others, as an audit policy does. */
+  /** Absent if objects are independent of each other, as audit policies are. */
   relations?: Relations
   /** Absent for kinds that kube-apiserver does not store. */
   storage?: Storage
@@ -57,7 +60,7 @@ export interface Detection {
   words: readonly string[]
   /** Whether a document without apiVersion or kind can only be of this kind. */
   looksLike(root: MappingNode): boolean
-  /** Replaces the detection by apiVersion and kind, for a kind that only its content tells. */
+  /** Replaces the detection by apiVersion and kind, for objects that can only be recognized by their content. */
   matchesContent?(object: KubernetesObject): boolean
   /** Built-in kinds of other groups that it also checks, if they are named exactly. */
   builtInKinds?: readonly { group: string; kinds: readonly string[] }[]
@@ -65,17 +68,17 @@ export interface Detection {
   customKinds?: readonly CustomKinds[]
   /** Another group of which it checks all kinds. */
   furtherGroup?(settings: Pick<CheckContext, 'bucketPermission'>): string
-  /** If its objects have different fields: which schema an object has. */
+  /** Returns the name of the object's schema, if the analyzer has several. */
   schemaVariant?(object: KubernetesObject): string
 }
 
-/** What can be asked about the objects of a cluster. Not every kind answers every question. */
+/** The queries that an analyzer answers about a cluster's objects. Only `explain` is required. */
 export interface QuestionSupport {
   /** Reads the objects once, and returns a function that explains one request. There may be no objects. */
   explain(objects: readonly KubernetesObject[], context: ExplainContext): (request: Request) => Task<ExplanationDraft[]>
   /** What differs between two versions of a cluster. Objects that no server stores are compared one at a time. */
   diff?(compared: Compared): Task<DiffDraft>
-  /** What denies the first of these requests that is denied; undefined if none is. */
+  /** Returns the denial of the first denied request, with its candidate edits; undefined if all are allowed. */
   denial?(
     objects: readonly KubernetesObject[],
     context: ExplainContext,
@@ -95,9 +98,15 @@ export interface QuestionSupport {
 export interface Relations {
   /** The problems of an object can depend on the cluster, and on the objects with the same key. */
   partitionKey(object: KubernetesObject): string
-  /** Where an object of any kind names or selects others, as far as that concerns this kind. `policies` are of this kind. */
+  /**
+   * Finds the references in an object of any kind that concern this analyzer, by name or by selector. `policies` are
+   * this analyzer's objects.
+   */
   references(object: KubernetesObject, policies: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
-  /** What is missing for a workload, if no object of the kind can have the problem. Its namespace is its partition. */
+  /**
+   * Reports problems at a workload because no policy object could show them, such as a missing permission. The
+   * workload's namespace is its partition key.
+   */
   checkWorkload?(workload: Workload, deployed: () => DeployedObjects, version: Minor): Finding[]
   /** The problems of a workload that depend on no other object. */
   checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
@@ -112,17 +121,23 @@ export interface Storage {
   applyDefaults(object: KubernetesObject, context: CheckContext): Record<string, unknown> | undefined
   /** Whether kube-apiserver itself has created this object of a running cluster. No one can fix its problems. */
   isDefault?(object: KubernetesObject, version: Minor): boolean
-  /** What kube-apiserver checks against the permissions of a user who writes the object. */
+  /**
+   * Extracts the parts of the object that kube-apiserver checks against the writer's permissions, such as a role's
+   * rules.
+   */
   readBody?(object: KubernetesObject): RequestBody | undefined
 }
 
-/** What the flags of kube-apiserver tell about the audit policy in the file `uri`. `servers` are objects of this kind. */
+/**
+ * Reads from kube-apiserver's flags how it uses the audit policy in the file `uri`. `servers` are the objects that
+ * configure kube-apiserver.
+ */
 export interface AuditSetup {
-  /** Whether it reads the file as an audit policy, whatever the file contains. */
+  /** Whether the server reads the file as an audit policy, whatever the file contains. */
   readsAsPolicy(server: KubernetesObject, uri: string): boolean
-  /** Whether one of them uses the file in mode blocking-strict. */
+  /** Whether any server uses the file in mode blocking-strict. */
   isStrictFor(uri: string, servers: readonly KubernetesObject[]): boolean
-  /** The Kubernetes version of those that use the file. */
+  /** The Kubernetes version of the servers that use the file. */
   versionFor(uri: string, servers: readonly KubernetesObject[]): Minor | undefined
   /** Further steps for the answer of an audit policy, which tell where its events end up. */
   traceDestinations(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[]
@@ -155,6 +170,7 @@ export const defineAnalyzer = <Model>(definition: AnalyzerDefinition<Model>): An
   ...defineObjectSupport(definition),
 })
 
+/** Derives `validate`, `check` and `risks` from an analyzer's parser (`read`) and lint rules. */
 export function defineObjectSupport<Model>(definition: SupportDefinition<Model>): ObjectSupport {
   return {
     ...definition,
@@ -182,7 +198,10 @@ export function defineObjectSupport<Model>(definition: SupportDefinition<Model>)
   }
 }
 
-/** Rules compare the parts of an object with each other, and have no limits of their own. */
+/**
+ * The finding for an object that is too large to lint. Lint rules compare its parts pairwise, and have no limits of
+ * their own.
+ */
 const tooLarge = ({ path }: KubernetesObject): Finding => ({
   rule: 'yaml/too-large',
   severity: 'warning',

@@ -3,9 +3,9 @@ import type { GrantedRule, Request } from '../api/request.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Change, Json } from '../yaml/change.ts'
 
-/** What denies the first of some requests that is denied. The same can deny others too. */
+/** The cause of a denied request, with the edits that could remove it. One denial can cover several requests. */
 export interface Denial {
-  /** It stays the same until the denial is removed. */
+  /** Identifies the denial across edits. If the key changes, the edit removed this denial. */
   key: string
   requests: readonly Request[]
   /** The shortest first. Each is verified before it is offered. */
@@ -14,7 +14,10 @@ export interface Denial {
   sides?: readonly DeniedSide[]
   /** If there is no candidate edit, or none passes: why, as a sentence without its period. */
   reason?: string | undefined
-  /** Whether a part of a template that is disabled could remove it. Each such part is tried. Default: any part. */
+  /**
+   * A prefilter: whether enabling this disabled template fragment could remove the denial. By default, every fragment
+   * is tried.
+   */
   isPromising?(text: string): boolean
 }
 
@@ -36,24 +39,27 @@ export interface CandidateEdit {
    * order. They are left out if the user asks for an exact edit.
    */
   isUsual?: boolean
-  /** It replaces a mistake that was meant for this request. It comes before all others, unless the user asks for an exact edit. */
+  /**
+   * Set if the edit corrects a mistake, such as a typo in a rule that was meant for this request. Corrections are
+   * offered first, unless the user asks for an exact edit.
+   */
   correction?: Correction
   /** What else the user can do, as a sentence. */
   advice?: string | undefined
   /** What the requested permission allows, after "can", if it is in the table of escalations. */
   danger?: string | undefined
-  /** Whether the title already says this, so that it is not a side effect. */
+  /** Whether the title already states this permission change, so that it is not listed as a side effect. */
   isStated?(change: PermissionChange): boolean
-  /** The same for a connection. */
+  /** Like `isStated`, for a connection change. */
   isConnectionStated?(change: ConnectionChange): boolean
 }
 
 export interface Correction {
-  /** Whether ports may close or a permission may be lost, because no known pod uses them. */
+  /** Whether the correction is allowed to remove this connection or permission, because no known pod uses it. */
   mayClose(change: ConnectionChange | PermissionChange): boolean
 }
 
-/** An edit of built objects. It does not know the files that they are built from. */
+/** An edit of rendered objects, not yet mapped to their source files. */
 export type ObjectEdit = ChangedObject | NewObjects
 
 export interface ChangedObject {
@@ -97,8 +103,8 @@ export function pickUnusedName(words: readonly string[], isTaken: (name: string)
 }
 
 /**
- * An edit can have several parts, each with its own alternatives. Returns the first alternative of each part, then the second,
- * and so on. A part that has no further one repeats its last. There is no result if a part has no alternative.
+ * Combines the alternatives of an edit's parts by position: [[a1, a2], [b1]] becomes [[a1, b1], [a2, b1]]. A shorter
+ * part repeats its last alternative. Returns [] if any part is empty.
  */
 export function zipAlternatives<T>(parts: readonly (readonly T[])[]): T[][] {
   if (parts.some(({ length }) => length === 0)) return []

@@ -6,7 +6,10 @@ interface ItemWithPath {
   path: Path
 }
 
-/** How a list of rules changed: `changed` pairs the rules that are still at their place, `moved` are all others. */
+/**
+ * The diff of two rule lists. `changed` pairs the rules that were edited in place, and `moved` has a risk for each
+ * added, removed or moved rule.
+ */
 export interface ListChange<T> {
   changed: { before: T; after: T }[]
   moved: Risk[]
@@ -15,8 +18,8 @@ export interface ListChange<T> {
 const WOULD: FixRisk = 'change the list of rules'
 
 /**
- * Compares two lists of rules by a text for each. A rule that comes back further down was not changed: what is in its
- * place was added or removed. `list` is the path of the list before the change.
+ * Diffs two rule lists, comparing rules by `textOf`. If a mismatched rule appears later in the other list, the mismatch
+ * counts as an insertion or removal, not as an edit. `list` is the path of the list before the change.
  */
 export function compareRuleLists<T extends ItemWithPath>(
   list: Path,

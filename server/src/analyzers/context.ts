@@ -17,23 +17,26 @@ export interface CheckContext {
   bucketPermission?: Partial<BucketPermission> | undefined
   /** The object before the change; undefined if it is new. */
   old?: KubernetesObject | undefined
-  /** Another object before the change; undefined if there is no baseline. */
+  /** Looks up the previous version of any object; undefined if there is no baseline. */
   before?: ((object: KubernetesObject) => KubernetesObject | undefined) | undefined
-  /** What else is in the files that are checked together; undefined if a document is checked alone. */
+  /** Lazily returns the objects that are checked together with this one; undefined if a document is checked alone. */
   deployed?: (() => DeployedObjects) | undefined
   /** The custom resources of the whole repository. CRDs are often installed apart from the roles that name them. */
   listDefinitions?: (() => readonly Definition[]) | undefined
-  /** Whether no one will see what a rule finds. Default: all rules run. */
+  /** Whether a lint rule is disabled and can be skipped. Default: all rules run. */
   isRuleOff?: ((ruleId: string) => boolean) | undefined
   /** Default: `areInOneFile`. */
   areTogether?: AreTogether | undefined
-  /** The object's chart only prints it with values that the check has set. */
+  /** The object is disabled by default, and its chart only renders it because the check set values. */
   isEnabledForCheck?: boolean | undefined
   /** For the text of a chart's template: what its Chart.yaml says. */
   chart?: (() => Chart | undefined) | undefined
 }
 
-/** Whether one target has both objects. Others only can share a cluster, and may have nothing to do with each other. */
+/**
+ * Checks whether one target contains both objects. Objects of different targets may share a cluster and still be
+ * unrelated.
+ */
 export type AreTogether = (a: KubernetesObject, b: KubernetesObject) => boolean
 
 export const areInOneFile: AreTogether = (a, b) => a.uri === b.uri
@@ -41,7 +44,10 @@ export const areInOneFile: AreTogether = (a, b) => a.uri === b.uri
 /** All that kube-apiserver's verdict on an object depends on. */
 export type ServerContext = Pick<CheckContext, 'version' | 'gates' | 'old'>
 
-/** Shares the validation of a new object between its admission, and its checks in each cluster. */
+/**
+ * Caches a validator's result per object, version and feature gates, so that admission and the checks in each cluster
+ * share it. Updates (`old` is set) are not cached.
+ */
 export function validateOnce<T>(validate: (object: KubernetesObject, context: ServerContext) => T) {
   const resultsOf = (object: KubernetesObject) => memoize((server: string) => validate(object, JSON.parse(server)))
   return (object: KubernetesObject, { version, gates, old }: ServerContext): T =>

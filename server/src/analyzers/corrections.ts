@@ -9,8 +9,8 @@ import type { Risk } from './risk.ts'
 const HEADER: readonly string[] = ['apiVersion', 'kind']
 
 /**
- * The places where a change to an object does more than correct existing keys and values. An object that the API server
- * rejects has no behavior that could be compared, so only corrections are safe.
+ * Returns a risk for each place where an edit adds, removes or restructures content, instead of only correcting keys
+ * and values. It is used for objects that the API server rejects, which have no behavior to compare.
  */
 export function findRisksBeyondCorrection(before: MappingNode, after: MappingNode, path: Path): Risk[] {
   const risks: Risk[] = []
@@ -30,7 +30,7 @@ export const treatAnyChangeAsRisk = (before: KubernetesObject, after: Kubernetes
     ? []
     : [{ would: 'allow more', at: before.path }]
 
-/** What is in the same place before and after; undefined if something was added, removed or moved. */
+/** Pairs the children of two nodes by position; undefined if the nodes differ in shape. */
 function matchingParts(old: Node, now: Node, path: Path, isRoot: boolean) {
   if (old.type === 'scalar' && now.type === 'scalar') return []
   if (old.type === 'mapping' && now.type === 'mapping') {

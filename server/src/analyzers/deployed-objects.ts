@@ -2,7 +2,7 @@ import { createMemo } from '../base/memoize.ts'
 import type { ManifestCluster } from '../cluster/cluster.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 
-/** What else is in the cluster of an object, for one analyzer. */
+/** One analyzer's view of the cluster that contains the checked object. */
 export interface DeployedObjects {
   /** The workloads, Namespaces and Services in the files. */
   cluster: ManifestCluster

@@ -7,7 +7,7 @@ import type { ExplainContext } from './context.ts'
 /** Two versions of a cluster, as one analyzer sees them. */
 export interface Compared extends Versions<{ objects: readonly KubernetesObject[]; context: ExplainContext }> {
   changes: ObjectChanges
-  /** What these requests need is left out, because the change is meant to allow them. */
+  /** The requests that the change is meant to allow. The access that they need is omitted from the diff. */
   except: readonly Request[]
 }
 

@@ -9,8 +9,8 @@ import type { CheckContext } from './context.ts'
 import type { ExplanationDraft } from './explanation.ts'
 
 /**
- * What a kind provides to editors for one of its objects, as paths in the object's document and Markdown, never ranges.
- * Descriptions in the schema are shown for every kind (schema-docs.ts); a kind adds what the schema does not contain.
+ * An analyzer's editor features. Results use document paths and Markdown, never ranges. Field descriptions come from
+ * the schema (schema-docs.ts), so an analyzer only adds what the schema lacks.
  */
 export interface Editing {
   /** undefined: only the field's description is shown. */
@@ -41,9 +41,9 @@ export interface Editing {
   forms: readonly RequestForm[]
   /** A few example requests for the object. */
   examples(object: KubernetesObject, context: CheckContext): Request[]
-  /** "Metadata · rule 2 of 9" */
+  /** Formats a short answer for the end of a line: "Metadata · rule 2 of 9". */
   answer(explanation: ExplanationDraft): string
-  /** What empty and missing parts mean. It must not depend on other objects. */
+  /** Inlay hints that explain empty and missing fields. They must not depend on other objects. */
   hints(object: KubernetesObject, context: CheckContext): Hint[]
 }
 
@@ -80,7 +80,10 @@ export interface Outline {
   children: Outline[]
 }
 
-/** A question that an editor offers. A page of the client answers it, or it is a request, or the start of one. */
+/**
+ * A query that the editor offers. It opens a client page (`page`), runs a request (`request`), or prefills the start of
+ * a request (`start`).
+ */
 export type Question = { title: string } & ({ page: Page; about?: string } | { request: string } | { start: string })
 
 /** `about` is a workload for "reach", and a user for "permissions". */

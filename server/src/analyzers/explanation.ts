@@ -39,7 +39,9 @@ export interface StepDraft {
 export const truthToStepResult = (matches: Truth): StepDraft['result'] =>
   hasConditions(matches) ? 'depends' : matches ? 'match' : 'no-match'
 
-/** Why an answer is what it is. Sentences have no period, and start with a capital letter unless a name comes first. */
+/**
+ * The explanation of a verdict. Sentences have no period, and start with a capital letter unless a name comes first.
+ */
 export interface Reason {
   /** What a request may have meant in place of unknown names. */
   suggestion?: Suggestion | undefined
@@ -48,9 +50,9 @@ export interface Reason {
   notes?: readonly string[]
   /** If the outcome is open: the answer that `text` explains, such as "denied". */
   likely?: string
-  /** When `text` is right: "these files are applied to shop". */
+  /** The assumptions under which `text` is true: "these files are applied to shop". */
   conditions?: readonly string[]
-  /** What is unknown and can make it wrong: "the chart of HelmRelease web". */
+  /** The unread sources that could change the answer: "the chart of HelmRelease web". */
   gaps?: readonly string[]
 }
 
@@ -60,8 +62,8 @@ export const withNotes = (reason: Reason, ...notes: string[]): Reason => ({
 })
 
 /**
- * The explanation of a kind, before it has ranges: its steps have paths in `object`. The answers to thousands of requests
- * are compared without their texts, so these are only written on demand.
+ * An analyzer's answer before its paths in `object` are resolved to ranges. `reason` and `trace` are lazy, because
+ * thousands of answers may be compared by outcome alone.
  */
 export type ExplanationDraft = {
   [K in AnsweringAnalyzer]: {

@@ -15,8 +15,8 @@ import { HOST_PLACES } from './hosts.ts'
 export type DetectionSettings = Pick<CheckContext, 'bucketPermission'>
 
 /**
- * The kind of an object, by its apiVersion and kind, even if they are misspelled, or omitted but clear from its fields.
- * undefined: not a supported object, so it is ignored.
+ * Finds the analyzer for an object by its apiVersion and kind, even if they are misspelled, or omitted but clear from
+ * its fields. Returns undefined for an unsupported object, which is then ignored.
  */
 export function findAnalyzer(
   object: KubernetesObject,
@@ -24,16 +24,22 @@ export function findAnalyzer(
   settings: DetectionSettings = {},
 ): Analyzer | undefined {
   if (hasUnknownVersion(object)) return undefined
-  return analyzers.find(analyzer => isOf(object, analyzer, settings))
+  return analyzers.find(analyzer => isHandledBy(object, analyzer, settings))
 }
 
 /** Kinds with embedded objects that can omit apiVersion and kind. */
 const HOSTS = HOST_PLACES.flatMap(({ kind, implied }) => (kind !== undefined && implied ? [kind] : []))
 
-/** In a schema, the value of this key is a mapping. In a string, quotes can be escaped. */
+/**
+ * Matches an apiVersion key with a version or a template as its value, but not the mapping that a schema has there.
+ * Quotes may be escaped, as in an embedded string.
+ */
 const API_VERSION = /\bapiVersion\\*["']?\s*:\s*\\*["']?(?:(?:[\w.-]{1,253}\/)?v\d|\{\{|\$)/
 
-/** Dashboards and OpenAPI documents have the same words as manifests. Only a small manifest can lack an apiVersion. */
+/**
+ * Detects large files without an apiVersion, such as dashboards and OpenAPI documents, which share keywords with
+ * manifests. Only small manifests are assumed to omit the apiVersion.
+ */
 export const isLargeWithoutObjects = (text: string): boolean =>
   text.length > INPUT_LIMITS.smallFileBytes && !API_VERSION.test(text)
 
@@ -57,7 +63,7 @@ export function hasWordsOfSupportedObject(
   )
 }
 
-/** One pattern for all words reads a text once, and not once for each word. */
+/** Combines all keywords into one regular expression, so that a text is not scanned once per keyword. */
 const patternsOf = memoizeByObject((analyzers: readonly Analyzer[]): RegExp[] => {
   const kindsOfOtherGroups = analyzers.flatMap(({ detection: { builtInKinds = [] } }) =>
     builtInKinds.flatMap(({ kinds }) => kinds),
@@ -68,12 +74,13 @@ const patternsOf = memoizeByObject((analyzers: readonly Analyzer[]): RegExp[] =>
     ...detection.words,
   ])
   const anyWord = [...HOSTS, ...words, ...kindsOfOtherGroups].map(word => word.replace(/\W/g, '\\$&')).join('|')
-  // Another case only counts after "kind", because most workloads have a serviceAccountName.
+  // Match case-insensitively only after "kind:", because most workloads contain "serviceAccountName".
   const afterKind = kindsOfOtherGroups.map(kind => new RegExp(`kind["']?: *["']?${kind}`, 'i'))
   return [new RegExp(anyWord), ...afterKind]
 })
 
-function isOf(object: KubernetesObject, analyzer: Analyzer, settings: DetectionSettings): boolean {
+/** Checks whether the analyzer handles the object, tolerating a misspelled or missing apiVersion or kind. */
+function isHandledBy(object: KubernetesObject, analyzer: Analyzer, settings: DetectionSettings): boolean {
   if (analyzer.detection.matchesContent) return analyzer.detection.matchesContent(object)
   const { apiVersion, root } = object
   const named = object.kind !== undefined && analyzer.kinds.includes(object.kind)
@@ -97,28 +104,34 @@ function isOf(object: KubernetesObject, analyzer: Analyzer, settings: DetectionS
 
 const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
 
-/** In a wrong group, it is only supported if that can be reported. */
+/**
+ * Checks whether the object is one of the custom kinds. A wrong API group is tolerated only for kinds that are
+ * validated, so that the mistake is reported.
+ */
 function isCustom({ apiVersion, kind = '' }: KubernetesObject, { group, kinds, apiVersions }: CustomKinds): boolean {
   if (apiVersion === undefined || !kinds.includes(kind)) return false
   return groupOf(apiVersion) === group || (apiVersions !== undefined && isWrongGroup(groupOf(apiVersion), group))
 }
 
-/** One of the `builtInKinds`, in any case, unless its group can have a custom resource with that name. */
+/**
+ * Checks whether the object is one of the analyzer's `builtInKinds`, ignoring case. Third-party groups are excluded,
+ * because they can have a custom resource with that name.
+ */
 function isOfOtherGroup(
   { apiVersion, kind: written, root }: KubernetesObject,
   { detection, group: analyzerGroup }: Analyzer,
 ): boolean {
   if (!detection.builtInKinds?.some(({ kinds }) => kinds.some(name => name.toLowerCase() === written?.toLowerCase())))
     return false
-  // Without metadata it can be a subject.
+  // Without metadata, the mapping may be a binding's subject.
   if (apiVersion === undefined) return fieldOf(root, 'metadata') !== undefined
   const group = groupOf(apiVersion)
   return group === 'core' || isBuiltInGroup(group) || findNearestWord(group, [analyzerGroup]) !== undefined
 }
 
 /**
- * kubectl does not find this kind in this group, regardless of the rest of the object. Kinds that are only read from files
- * have common names ("Policy"), which other programs also use.
+ * Checks whether kubectl would certainly reject the kind in this group. Kinds that are only read from files are
+ * excluded, because other programs also use their generic names ("Policy").
  */
 const isUnserved = (apiVersion: string, group: string, { storage, group: right }: Analyzer): boolean =>
   storage !== undefined &&

@@ -5,7 +5,7 @@ import * as server from './kube-apiserver/hosts.ts'
 /** All places where other objects can contain supported objects. */
 export const HOST_PLACES: readonly HostPlace[] = [...audit.hosts, ...server.hosts]
 
-/** Places of strings with a list that is the field "rules" of a supported object. */
+/** The locations of strings that contain only the "rules" list of a supported object. */
 export const RULE_LISTS: readonly HostPlace[] = audit.ruleLists
 
 /** Where these objects name the Kubernetes version of their cluster. */

@@ -18,8 +18,8 @@ import { findMappings } from '../yaml/walk.ts'
 import { AUDIT_API_PREFIX, EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LISTS, VERSION_PLACES } from './hosts.ts'
 
 /**
- * The objects of a document, of any kind: the document itself, or the items of a List; then policies that it contains as a
- * mapping, and the objects of documents that it contains in strings.
+ * Extracts all Kubernetes objects of a YAML document: the document itself or the items of a List, then policies
+ * embedded as mappings, then objects embedded in strings.
  */
 export function objectsOfDocument(uri: string, at: StreamDocument): KubernetesObject[] {
   const documentObjects = objectsIn({
@@ -49,7 +49,7 @@ function objectsIn(place: DocumentInFile): KubernetesObject[] {
   const root = deref(place.document.root)
   if (!root) return []
   const top = root.type === 'mapping' ? itemsOf({ root, path: [] }, place, 0, new Set()) : []
-  const objects = top.flatMap(object => [object, ...heldBy(object)])
+  const objects = top.flatMap(object => [object, ...findEmbeddedPolicies(object)])
   if (!mayHaveAuditPolicy(searchedTextOf(place.document))) return objects
   const knownRoots = new Set(objects.map(object => object.root))
   return [...objects, ...findAuditPolicies(root, place).filter(policy => !knownRoots.has(policy.root))]
@@ -103,8 +103,8 @@ function itemsOf(candidate: Candidate, place: DocumentInFile, depth: number, see
 }
 
 /**
- * undefined if the object is not a list. For kubectl, an object of any kind is one if it has "items", and then only these are
- * applied (apimachinery, unstructured/helpers.go, decode).
+ * Returns the items if the object is a list, otherwise undefined. kubectl treats an object of any kind with "items" as
+ * a list, and applies only the items (apimachinery, unstructured/helpers.go, decode).
  */
 function listedIn({ kind, root }: KubernetesObject): readonly Item[] | undefined {
   const items = kind === undefined ? undefined : deref(fieldOf(root, 'items')?.value)
@@ -121,7 +121,10 @@ function itemType({ apiVersion, kind = '' }: TypeMeta): TypeMeta | undefined {
   return kind === 'List' ? undefined : { apiVersion, kind: kind.replace(/List$/, '') }
 }
 
-/** If a condition chooses between Role and ClusterRole, the kind is as unknown as one that a value fills in. */
+/**
+ * Returns the object's kind, or a placeholder if a template conditional chooses between Role and ClusterRole, or
+ * between their bindings.
+ */
 function kindOf(root: MappingNode): string | undefined {
   const kinds = textsAt(root, 'kind')
   const isChosen = ['Role', 'RoleBinding'].some(kind => kinds.includes(kind) && kinds.includes(`Cluster${kind}`))
@@ -153,11 +156,14 @@ const NAMING_VERSION: ReadonlySet<string | undefined> = new Set(VERSION_PLACES.f
 
 const DEFINITION = /\{\{-?\s*define\s/
 
-/** The template that includes a definition of Helm can add the header. */
+/** Checks whether the mapping follows a Helm `define`. The including template may then add apiVersion and kind. */
 const isInDefinition = ({ start }: MappingNode, { template, text }: YamlDocument): boolean =>
   template && DEFINITION.test(text.slice(0, start))
 
-/** A chart can name several versions, for different clusters. Only old ones need a beta version, or one without a group. */
+/**
+ * Returns the object's apiVersion. If template branches offer several, it prefers a stable version with a group,
+ * because only old clusters need the others.
+ */
 function apiVersionOf(root: MappingNode): string | undefined {
   const versions = textsAt(root, 'apiVersion')
   const stable = versions.filter(version => !/(?:alpha|beta)\d+$/.test(version))
@@ -165,11 +171,11 @@ function apiVersionOf(root: MappingNode): string | undefined {
   return stable.findLast(version => isOneKind && version !== 'v1') ?? stable.at(-1) ?? versions.at(-1)
 }
 
-/** Whether a condition can make it an object of another project, such as OpenShift or Cilium. */
+/** Checks whether any template branch gives the object a third-party apiVersion, such as OpenShift's or Cilium's. */
 export const canBeForeignObject = ({ root }: KubernetesObject): boolean =>
   textsAt(root, 'apiVersion').some(version => version.includes('.') && !version.includes('.k8s.io/'))
 
-/** More than one if the key is in several branches of a template. */
+/** Returns a key's string values. There are several if the key appears in several branches of a template. */
 function textsAt(root: MappingNode, key: string): string[] {
   const values = root.open
     ? root.entries.flatMap(entry => (keyName(entry.key) === key ? [entry.value] : []))
@@ -181,7 +187,7 @@ function textsAt(root: MappingNode, key: string): string[] {
 }
 
 /** Policies that an object contains as a mapping. */
-function heldBy(object: KubernetesObject): KubernetesObject[] {
+function findEmbeddedPolicies(object: KubernetesObject): KubernetesObject[] {
   return HOST_PLACES.flatMap(({ kind, path, implied }) => {
     if (kind !== undefined && kind !== object.kind) return []
     const root = deref(nodeAt(object.root, path))
@@ -214,7 +220,10 @@ const versionAround = (root: Node | undefined, path: Path): Minor | undefined =>
 /** kubectl's copy of the whole object. Its problems are also those of the object. */
 const COPY = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** Objects with an apiVersion in strings with one of the texts. Strings inside them are not searched. */
+/**
+ * Finds objects embedded in strings that contain one of EMBEDDED_TEXTS. Strings nested in these objects are not
+ * searched.
+ */
 function objectsInStrings(uri: string, at: StreamDocument): KubernetesObject[] {
   const { text, root } = at.document
   const locator = createNodeLocator(root)
@@ -258,7 +267,9 @@ function documentsInString(uri: string, at: StreamDocument, outerPath: Path, nod
   }))
 }
 
-/** Objects of which a string has only the rules. */
+/**
+ * Wraps each embedded string that contains only a rule list (see RULE_LISTS) in a synthetic object with a "rules" key.
+ */
 function ruleListsIn(uri: string, at: StreamDocument): KubernetesObject[] {
   return RULE_LISTS.flatMap(({ path, implied }) => {
     if (!searchedTextOf(at.document).includes(String(path.at(-1)))) return []

@@ -1,4 +1,7 @@
-/** The words for what a role grants: "get and list on pods (core) named web". Audit rules share the verbs and URLs. */
+/**
+ * Formats permissions as text: "get and list on pods (core) named web". Audit rules reuse the formatting of verbs and
+ * URLs.
+ */
 import { listAnd, listOr } from '../base/wording.ts'
 import { urlPatternPrefix } from '../kubernetes/url-patterns.ts'
 import { formatShortList, joinShortList, quoteIfNeeded, unquoted } from './quoting.ts'
@@ -19,7 +22,10 @@ const SHORTENED: PermissionStyle = { joinList: joinShortList, namesCoreGroup: tr
 /** For the heading of a table's row. */
 export const WITHOUT_CORE_GROUP: PermissionStyle = { ...SHORTENED, namesCoreGroup: false }
 
-/** For a change. A reviewer has to see each item, and reads many such lines, of which each has one API group. */
+/**
+ * For diffs. Lists are never shortened, because a reviewer has to see each item. "(core)" is omitted, because there are
+ * many lines and each has one API group.
+ */
 export const COMPLETE: PermissionStyle = {
   joinList: (texts, last, formatted = quoteIfNeeded) => (last === 'and' ? listAnd : listOr)(texts.map(formatted)),
   namesCoreGroup: false,

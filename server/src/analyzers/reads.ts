@@ -1,4 +1,7 @@
-/** Each kind of policy says what its answers read, in the file `reads.ts` next to its evaluator. */
+/**
+ * Declares which objects and gaps (sources that could not be read) can affect an analyzer's answers. Each analyzer
+ * defines this in its own `reads.ts`.
+ */
 
 import type { ConnectionOutcome } from '../api/explanation.ts'
 import type { End, Request } from '../api/request.ts'
@@ -12,11 +15,14 @@ export interface Reads {
   kinds: readonly string[]
   /** Whether an object of another kind matters if the question names it. */
   isReadIfNamed(object: KubernetesObject): boolean
-  /** Of the gaps that can have one of `kinds`, those that can change the answer. */
+  /** Given the gaps that may contain one of `kinds`, returns the gaps that can change the answer. */
   findDecidingGaps(gaps: readonly Gap[], question: GapQuestion): readonly Gap[]
 }
 
-/** A question, and what the known objects say about it. A namespace "" can be any. */
+/**
+ * A query, with facts from the known objects, for deciding which gaps matter. The namespace "" stands for any
+ * namespace.
+ */
 export interface GapQuestion {
   /** Absent for a list. */
   request?: Request | undefined

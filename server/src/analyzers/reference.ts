@@ -16,7 +16,10 @@ export interface Reference extends ObjectPlace {
   leadsTo(referencedObject: KubernetesObject): boolean
 }
 
-/** The object whose name is at a path; [] if there is no name. If either has no namespace, they can be applied to the same. */
+/**
+ * Returns a reference to the object of `kind` whose name is at `path`; [] if there is no literal name. A missing or
+ * templated namespace on either side matches any namespace.
+ */
 export function referenceByName(object: KubernetesObject, path: Path, kind: string, namespace = ''): Reference[] {
   const node = deref(nodeAt(object.document.root, path))
   if (node?.type !== 'scalar' || node.text === '' || hasPlaceholder(node.text)) return []

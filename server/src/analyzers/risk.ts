@@ -1,7 +1,10 @@
 import type { FixRisk } from '../api/problem.ts'
 import type { Path } from '../yaml/path.ts'
 
-/** An effect of a change that the author has to decide, with the part of the old object that changes. */
+/**
+ * A side effect of a fix that needs the author's decision, such as granting more. `at` is the affected path in the old
+ * object.
+ */
 export interface Risk {
   would: FixRisk
   at: Path

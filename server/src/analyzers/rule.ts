@@ -134,10 +134,10 @@ export const defineCheck =
     }
   }
 
-/** The models of rules about deployed objects have their object. */
+/** Checks whether the model's object was read from a live cluster. Not every model has an `object`. */
 const isStored = (model: unknown): boolean => (model as { object?: { isStored?: boolean } })?.object?.isStored === true
 
-/** Ends a check that has found the maximum, so that no rule has to count. */
+/** Thrown to abort a check at MAX_FINDINGS, so that rules need not count their findings. */
 const STOP = new Error('too many findings')
 
 const CLUSTER_WORDS = createClusterWords('the cluster')

@@ -1,6 +1,6 @@
 import { capitalize } from '../base/wording.ts'
 
-/** What a sentence calls the place where objects were looked for. Messages of rules have these as placeholders. */
+/** The message placeholders that name where objects were searched: in files or in a live cluster. */
 export type SourceWords = {
   /** "these files", "the cluster" */
   source: string

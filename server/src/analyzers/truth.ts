@@ -1,15 +1,15 @@
 import { listAnd } from '../base/wording.ts'
 
 /**
- * Whether something is true: for certain, or only under conditions, because it depends on something that no file shows.
- * The conditions together make it true.
+ * Three-valued logic: true, false, or a list of conditions that the files cannot decide. A list means true if all its
+ * conditions hold.
  */
 export type Truth = boolean | readonly Condition[]
 
 export interface Condition {
   /** What it depends on: "the labels of shop/web-0". */
   on: string
-  /** What makes it true, in words that few answers need: "shop/web-0 has app=web". */
+  /** Describes the case in which it is true: "shop/web-0 has app=web". Lazy, because few answers show it. */
   holds(): string
   /** It is true if the files are taken literally. */
   isAsWritten?: boolean
@@ -20,14 +20,17 @@ export const hasConditions = (answer: Truth): answer is readonly Condition[] => 
 export const holdsAsWritten = (answer: Truth): boolean =>
   hasConditions(answer) ? answer.every(({ isAsWritten }) => isAsWritten) : answer
 
-/** True if one of them is. Otherwise the first one that is true as written decides, or else the first one that can be. */
+/**
+ * Logical OR. If no answer is certainly true, returns the first conditional answer that is true as written, or else the
+ * first conditional answer.
+ */
 export function anyHolds(answers: readonly Truth[]): Truth {
   if (answers.includes(true)) return true
   const open = answers.filter(hasConditions)
   return open.find(holdsAsWritten) ?? open[0] ?? false
 }
 
-/** True if all of them are. */
+/** Logical AND. The conditions of all answers are concatenated. */
 export function allHold(answers: readonly Truth[]): Truth {
   if (answers.includes(false)) return false
   const open = answers.filter(hasConditions)
@@ -47,7 +50,10 @@ export const FILLED_IN: Condition = {
 
 /** True only with certain template values. */
 export const IF_FILLED_IN: readonly Condition[] = [FILLED_IN]
-/** For a part that a template can change, and that has this result as written. */
+/**
+ * Returns the conditional result for a part that a template can change. `isAsWritten` is the result if the file is
+ * taken literally.
+ */
 export const dependsOnTemplate = (isAsWritten: boolean): readonly Condition[] => [{ ...FILLED_IN, isAsWritten }]
 
 /** True under one condition. */

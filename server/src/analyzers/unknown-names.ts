@@ -1,4 +1,7 @@
-/** How an answer says that the request names a workload, a Service or an account that the files do not have. */
+/**
+ * Builds the "not in these files. Did you mean …?" texts for a request that names an unknown workload, Service or
+ * service account.
+ */
 import type { Request } from '../api/request.ts'
 import { listAnd } from '../base/wording.ts'
 import { findSimilarlyNamed } from '../kubernetes/similar-name.ts'
@@ -11,7 +14,10 @@ export interface UnknownName {
   suggestion: string | undefined
   /** The object that `suggestion` names. */
   meant: Named | undefined
-  /** The suggestion is probably what was meant. The same name in another namespace is not, because people ask that on purpose. */
+  /**
+   * Whether the name is probably a typo. The same name in another namespace does not count, because users ask that on
+   * purpose.
+   */
   isMistake: boolean
   /** It was looked for in a running cluster. */
   isStored?: boolean
@@ -38,7 +44,7 @@ export function describeUnknownName(
   }
 }
 
-/** For `dependsOn`: with a mistake in a name, the answer is not about what was meant. */
+/** Returns a `dependsOn` entry for each probable typo, because the answer may be about the wrong object. */
 export const listNameMistakeReasons = (names: readonly UnknownName[]): string[] =>
   names.flatMap(({ title, isMistake }) => (isMistake ? `what is meant by ${title}` : []))
 
@@ -50,8 +56,8 @@ export function formatUnknownNames(names: readonly UnknownName[], note = ''): st
 }
 
 /**
- * With a mistake in a name, the reason is about something that was not meant. `meantRequest` has the suggested names, and
- * `irrelevance` says why a name does not matter.
+ * Adds the unknown names to a reason as a note. If a name is probably a typo, that text replaces the reason.
+ * `meantRequest` is the request with the suggested names, and `irrelevance` says why a name does not matter.
  */
 export function withUnknownNames(
   reason: Reason,

@@ -3,19 +3,28 @@ import type { ExplainOptions } from './explanation.ts'
 import type { RequestProblem } from './request.ts'
 
 export interface AllowOptions extends ExplainOptions {
-  /** Grant only the requests, also to a service account. Default: what a program needs to go on working. */
+  /**
+   * Grants exactly the requests and nothing else. By default, a service account also gets the related permissions that
+   * it needs to keep working.
+   */
   exact?: boolean | undefined
 }
 
-/** The edits that allow some requests. */
+/** The result of `allow`: alternative edits that allow the requests. */
 export interface Allowance {
-  /** The one that is closest to how the files are written comes first. Each allows all requests that an edit can allow. */
+  /**
+   * Alternative edits, starting with the best fit for the repository's conventions. Each allows all requests except
+   * those in `remaining`.
+   */
   edits: AllowEdit[]
   /** Whether all requests are allowed without an edit. */
   isAllowed: boolean
-  /** What the answer assumes, and what would change it: "With networkPolicy.enabled=true: denied". */
+  /** The assumptions, and the toggles that would change the answer: "With networkPolicy.enabled=true: denied". */
   notes?: string[]
-  /** What is left to do after the first edit, in sentences: running a generator, or editing other copies. */
+  /**
+   * The manual steps that remain after the first edit, as sentences, such as running a generator or editing other
+   * copies.
+   */
   advice?: string[]
   /** The requests that no edit allows. */
   remaining: { request: string; reason: string }[]
@@ -23,21 +32,21 @@ export interface Allowance {
   problem?: RequestProblem
 }
 
-/** An edit that was applied to a copy of the files, after which the requests were asked again. */
+/** An edit that was verified by applying it to an in-memory copy of the files and evaluating the requests again. */
 export interface AllowEdit {
-  /** What it does, whether that is dangerous, and what else it opens. */
+  /** A description of the edit, including its dangers and side effects. */
   title: string
   /** The sentences of the title, without periods. The first says what the edit does. */
   sentences: string[]
-  /** The files that it changes or adds, each with its whole new text. */
+  /** The changed or added files, each with its complete new text. */
   files: { uri: string; text: string }[]
   /** YAML to apply, for objects that have no safe place in the files, as with a live cluster. */
   objects?: string
-  /** What it changes apart from the requests. */
+  /** The edit's side effects: all changes other than allowing the requests. */
   alsoOpens: Diff
-  /** What the title marks as dangerous, each after "can": "read all Secrets". */
+  /** The dangers that the title mentions. Each completes the phrase "can ...", such as "read all Secrets". */
   dangers: string[]
-  /** How many different users it grants to, and sources it allows to connect. */
+  /** The number of distinct users and connection sources whose requests the edit allows. */
   subjectCount: number
   /** The targets that still deny a request, because they have their own copy of the edited object. */
   otherCopies?: string[]

@@ -1,11 +1,14 @@
-/** The words for parts of answers that the command line and the client have in common. */
+/** Formatting for answers that the command line and the editor client share. */
 
 import type { Explanation, TraceStep, VerdictWord } from './explanation.ts'
 import type { Holder } from './permissions.ts'
 import type { AnswerProvenance } from './target.ts'
 import type { Range } from './text.ts'
 
-/** "In charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
+/**
+ * Formats an answer's provenance as lines: "In charts/shop", "Assumes: release blog, namespace blog", and the notes.
+ * Empty parts are omitted.
+ */
 export const formatTargetNotes = ({ targets, context, assumptions, notes }: AnswerProvenance): string[] => [
   ...(targets.length > 0
     ? [
@@ -18,7 +21,7 @@ export const formatTargetNotes = ({ targets, context, assumptions, notes }: Answ
   ...notes,
 ]
 
-/** The same lines, followed by the advice to download. An editor shows a button instead of the advice. */
+/** Like `formatTargetNotes`, but appends the download advice if needed. Editors show a button instead. */
 export const formatTargetLines = (about: AnswerProvenance): string[] => [
   ...formatTargetNotes(about),
   ...(about.needsDownload ? [DOWNLOAD_ADVICE] : []),
@@ -28,14 +31,17 @@ export const titleOfTarget = (name: string): string => (name === '.' ? 'the curr
 
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
 
-/** Where the objects of an answer are: "no permissions in these files". */
+/** Names the source of an answer's objects, for phrases such as "no permissions in these files". */
 export const formatSource = ({ context }: { context?: string | undefined }): string =>
   context === undefined ? 'these files' : 'the cluster'
 
-/** For an answer about files as they are written. */
+/** Returns the provenance of an answer that uses the files as written, without targets. */
 export const emptyProvenance = (): AnswerProvenance => ({ targets: [], assumptions: [], notes: [] })
 
-/** A sentence for each reason, because reasons contain commas: "Depends on whether overlays/prod is applied." */
+/**
+ * Formats each reason as its own sentence, because reasons can contain commas: "Depends on whether overlays/prod is
+ * applied."
+ */
 export const formatDependsOnLines = (dependsOn: readonly string[]): string[] =>
   dependsOn.map(reason => `Depends on ${reason}.`)
 
@@ -46,7 +52,7 @@ export const formatNamespace = (namespace: string | null): string =>
 /** The verbs that most resources have, and that a list of permissions spells out for "*". */
 export const USUAL_VERBS: readonly string[] = 'get list watch create update patch delete deletecollection'.split(' ')
 
-/** "User alice", "ServiceAccount shop/builder" */
+/** Formats a holder like "User alice" or "ServiceAccount shop/builder". */
 export const formatHolderName = (holder: Pick<Holder, 'kind' | 'namespace' | 'name'>): string =>
   `${holder.kind} ${formatHolderAddress(holder)}`
 
@@ -54,11 +60,11 @@ export const formatHolderName = (holder: Pick<Holder, 'kind' | 'namespace' | 'na
 export const formatHolderAddress = ({ namespace, name }: Pick<Holder, 'namespace' | 'name'>): string =>
   namespace === '' ? name : `${namespace}/${name}`
 
-/** "RoleBinding shop/web, only in overlays/dev" */
+/** Formats the granting binding, such as "RoleBinding shop/web, only in overlays/dev". */
 export const formatBindingVia = ({ via, onlyIn }: { via: string; onlyIn?: readonly string[] }): string =>
   onlyIn ? `${via}, only in ${onlyIn.join(' and ')}` : via
 
-/** The sign and the color of a verdict are those of a step with this result. */
+/** Maps each verdict to the step result whose symbol and color it shares. */
 export const RESULT_OF_WORD: Readonly<Record<VerdictWord, Exclude<TraceStep['result'], 'not-reached'>>> = {
   Allowed: 'match',
   Logged: 'match',
@@ -76,20 +82,20 @@ export const SIGNS: Readonly<Record<TraceStep['result'], string>> = {
   depends: '?',
 }
 
-/** A reason or a note as a sentence. A question has no period. */
+/** Appends a period, unless the text ends with a period or a question mark. */
 export const withPeriod = (text: string): string => (/[.?]$/.test(text) ? text : `${text}.`)
 
-/** "Logged at level Metadata" */
+/** Formats a verdict's headline, such as "Logged at level Metadata". */
 export const formatHeadline = ({ word, extent }: Pick<Explanation, 'word' | 'extent'>): string =>
   extent ? `${word} ${extent}` : word
 
 /**
- * Shortens the path of a downloaded file to "app-1.2.0/templates/rbac.yaml". The folder of the cache means nothing to the
- * reader. `cacheEntryPath` makes the names that this recognizes.
+ * Strips the cache folder and hash from a downloaded file's path, leaving "app-1.2.0/templates/rbac.yaml". The pattern
+ * must match the names that `cacheEntryPath` creates.
  */
 export const withoutDownloadCache = (path: string): string =>
   path.replace(/^.*[/\\]downloads[/\\]([^/\\]+)-[0-9a-f]{20}(?=[/\\])/, '$1')
 
-/** Words a place for people: "deploy/rbac.yaml:12". */
+/** Formats a location with a 1-based line number: "deploy/rbac.yaml:12". */
 export const formatFileLine = (path: string, { start }: Range): string =>
   `${withoutDownloadCache(path)}:${start.line + 1}`

@@ -1,43 +1,48 @@
 import type { AuditLevel } from './explanation.ts'
 
 export interface CoverageOptions {
-  /** "1.36". Default: the newest supported version. */
+  /** A version such as "1.36". Default: the newest supported version. */
   kubernetesVersion?: string | undefined
   /** Further requests to list, by title: `{ 'Read a certificate': ['get certificates.cert-manager.io web -n shop'] }`. */
   operations?: Readonly<Record<string, readonly string[]>> | undefined
 }
 
-/** What an audit policy records of the sensitive operations. */
+/** How an audit policy logs security-sensitive operations. */
 export interface Coverage {
   /** One entry for each request of each operation. */
   operations: RecordedRequest[]
-  /** Requests of the same operations by other users or in another namespace, if they get another level or another rule drops them. */
+  /**
+   * Variants of the operations with another user or namespace that get a different level, or that a different rule
+   * drops.
+   */
   exceptions: RecordedRequest[]
   /**
-   * What the files do not show, such as "template values in rules 1 and 2". Such rules are left
-   * out, and of several policies in a file only the first is used. Empty if the answers are definite and complete.
+   * The unknowns that can change the result, such as "template values in rules 1 and 2". Templated rules are skipped,
+   * and only the first policy in a file is evaluated. Empty if the result is definite and complete.
    */
   dependsOn: string[]
-  /** For a template that the levels depend on: the 0-based indexes of the rules that it fills in. It can be empty. */
+  /**
+   * The 0-based indexes of the templated rules. Present whenever the result depends on a template, so it can be empty.
+   */
   templatedRules?: number[]
   /** The file has further audit policies, which are not evaluated. */
   hasOtherPolicies?: true
   /** Always empty, because an audit policy is not applied to a cluster. */
   targets: string[]
-  /** What the policy does with the events of audit logs. Only the command line reads them, with --log. */
+  /** How the policy would handle the events of existing audit logs. Only set by the command line, with --log. */
   log?: LogCoverage
 }
 
 export interface RecordedRequest extends Recording {
-  /** The id of the operation: "read-secret". Several requests in a row have the same one. */
+  /** The operation's ID, such as "read-secret". Consecutive requests of one operation share it. */
   id: string
-  /** "Read a Secret" */
+  /** The operation's title: "Read a Secret". */
   title: string
   /** The heading for several operations: "Credentials and configuration". */
   group: string
-  /** "get secrets db -n shop --as alice" */
+  /** The request in text form: "get secrets db -n shop --as alice". */
   request: string
-  /** What its events contain. */
+  /** The content of the request's audit events. */
   contains: 'nothing' | 'metadata' | 'the request body' | 'the response body' | 'both bodies'
 }
 
@@ -52,26 +57,43 @@ export interface LogVolume {
   bytes: number
 }
 
-/** A log contains only what its own policy logged, so nothing is known about other requests. */
+/**
+ * The result of replaying an audit log against a policy. Requests that the log's original policy did not record are
+ * unknown.
+ */
 export interface LogCoverage extends LogVolume {
   /** The number of lines that are not audit events, for example because they are damaged. */
   unread: number
-  /** Which rules decide, by size. */
+  /** The log volume per matching rule, sorted by size. */
   rules: LogRule[]
-  /** The 0-based indexes of the rules that match no event. Not those with level None, whose events a log usually lacks. */
+  /**
+   * The 0-based indexes of the rules that match no event. Rules with level None are excluded, because a log usually
+   * lacks their events.
+   */
   unused: number[]
-  /** About how large the log would be with this policy: without the events, bodies and managed fields that it drops. */
+  /**
+   * The estimated log size in bytes with this policy, after removing the events, bodies and managed fields that it
+   * drops.
+   */
   predictedBytes: number
-  /** Events that the policy would log at a higher level, and that can then have further bodies. These are unknown, so `predictedBytes` lacks them. */
+  /**
+   * The events that the policy would log at a higher level. They may gain bodies of unknown size, which
+   * `predictedBytes` does not include.
+   */
   higherLevel: LogVolume
-  /** The log has too many different events to keep all of them, so the sizes of sources are lower bounds. */
+  /** Set if the log has too many distinct events to track. The sizes of the sources are then lower bounds. */
   areSourcesEstimated?: true
-  /** Rules that would drop the largest sources, but none of the operations. They have to be the first ones. */
+  /**
+   * Suggested rules that drop the largest sources but no sensitive operation. They must be inserted at the top of the
+   * policy.
+   */
   suggestions: LogSuggestion[]
 }
 
 export interface LogRule extends Recording, LogVolume {
-  /** The policy omits the stage of these events, so it does not log them. The rule can have other events that it logs. */
+  /**
+   * Set if these events are not logged because the policy omits their stage. The same rule can still log other events.
+   */
   isStageOmitted?: true
   /** The 12 sources with the most bytes. The volume of the rule also includes all others. */
   sources: LogSource[]
@@ -81,7 +103,7 @@ export interface LogSource extends LogVolume {
   verb: string
   /** "deployments.apps/status", or the path of a non-resource request. */
   requestTarget: string
-  /** A user, or system:nodes for all nodes. undefined: authentication failed. */
+  /** The user name, or system:nodes for all nodes. Absent if authentication failed. */
   user?: string
 }
 

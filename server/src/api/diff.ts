@@ -5,37 +5,43 @@ import type { Range } from './text.ts'
 
 export type DiffOptions = Omit<ExplainOptions, 'openFile'>
 
-/** What a change of files opens and closes. In each list, dangerous entries come first. */
+/**
+ * The effects of a change on permissions, connections, audit logging and CSI drivers. In the first three lists,
+ * dangerous entries come first.
+ */
 export interface Diff {
   permissions: PermissionChange[]
   connections: ConnectionChange[]
   audit: AuditChange[]
   drivers: DriverChange[]
-  /** What has changed, but cannot be evaluated. It may open or close anything. */
+  /** The changes that could not be evaluated. They may have any effect. */
   notCompared: NotCompared[]
-  /** What the entries take for granted: "chart shop with values.yaml, release shop, namespace default". */
+  /** The assumptions behind the entries: "chart shop with values.yaml, release shop, namespace default". */
   assumptions: string[]
-  /** What else a reviewer has to know, such as an object that kube-apiserver now rejects. */
+  /** Other information for reviewers, such as an object that kube-apiserver now rejects. */
   notes: string[]
 }
 
 export interface DiffEntry {
-  /** As in `TargetSummary`. If several targets have the same change, each has an entry. */
+  /** The target's name, as in `TargetSummary`. If several targets have the same change, each gets an entry. */
   target: string
-  /** The changed text that causes it. */
+  /** The location of the change that causes this entry. */
   location: DiffLocation
-  /** Other changed objects that take part in it, such as the new role of a new binding. */
+  /** Other changed objects that contribute, such as the new role of a new binding. */
   relatedLocations: DiffLocation[]
-  /** The gaps that can undo it. Missing if it is definite. */
+  /**
+   * The unknowns that the entry depends on, such as sources that could not be read. Absent if the entry is definite.
+   */
   dependsOn?: string[]
   /**
-   * What it allows, after "can": "read Secrets". Only for new dangers, which can also be lost audit events. For a gain
-   * that may be dangerous, it is "do whatever the unknown role or value may allow".
+   * Set if the change introduces a danger, which includes lost audit events. Completes the phrase "can ...", such as
+   * "read Secrets". For a gain that only may be dangerous, it is "do whatever the unknown role or value may allow".
    */
   danger?: string
   /**
-   * The chart values that enable the change, if the diff has invented them: `["vault.enabled=true"]`. `--fail-on danger` passes such
-   * an entry. The field is missing if files set the values, or if both versions of the chart read them and they enable a danger.
+   * The chart values that the diff invented to enable the change: `["vault.enabled=true"]`. Such an entry passes
+   * `--fail-on danger`. Absent if files set the values, or if both chart versions use the values and they enable a
+   * danger.
    */
   optInValues?: string[]
 }
@@ -43,7 +49,7 @@ export interface DiffEntry {
 export interface DiffLocation {
   uri: string
   range: Range
-  /** "Role shop/reader" */
+  /** The object's display name: "Role shop/reader". */
   object: string
   /** The parts of `object`. `namespace` is "" if the files name none. */
   kind: string
@@ -53,15 +59,19 @@ export interface DiffLocation {
   isRemoved?: true
 }
 
-/** Permissions that a subject has in one version, and not completely in the other. */
+/** Permissions that a subject has in one version, and fully or partly lacks in the other. */
 export interface PermissionChange extends DiffEntry {
   change: 'gained' | 'lost'
-  /** The gain only may be dangerous, because its role or one of its values is unknown. */
+  /** Set if it is unknown whether the gain is dangerous, because the role or one of its values is unknown. */
   isDangerUnknown?: true
   /**
-   * A `ClusterRole` is everyone with the default role view, edit or admin, wherever it is bound. What a weaker one of these gains or
-   * loses is not repeated for the stronger ones. A `Workload` has switched to another account, or is a further one
-   * of its account. A `Secret` gets the token of an account. For the last two, only dangerous permissions are listed.
+   * The subject that gains or loses the permissions. There are three kinds in addition to RBAC's:
+   * - `ClusterRole`: everyone bound to the default role view, edit or admin. A change to a weaker role is not repeated
+   *   for the stronger roles.
+   * - `Workload`: a workload that switches to another service account, or is an additional workload of its account.
+   * - `Secret`: a Secret that receives a service account's token.
+   *
+   * For `Workload` and `Secret`, only dangerous permissions are listed.
    */
   subject: {
     kind: 'User' | 'Group' | 'ServiceAccount' | 'ClusterRole' | 'Workload' | 'Secret'
@@ -70,35 +80,56 @@ export interface PermissionChange extends DiffEntry {
   }
   /** For a `Workload` or `Secret`: the names of its service accounts. `before` is "" unless a workload has switched. */
   accounts?: { before: string; after: string }
-  /** "" is everywhere. Objects that name no namespace are in "the namespace of these files". */
+  /**
+   * The namespace in which the permissions apply, or "" for cluster-wide. For objects without a namespace, it is "the
+   * namespace of these files".
+   */
   namespace: string
-  /** As in a Role. It has no verbs if the rules of the role are unknown; `dependsOn` then names the role. */
+  /**
+   * The permissions as an RBAC rule. It has no verbs if the role's rules are unknown, and `dependsOn` then names the
+   * role.
+   */
   rule: GrantedRule
-  /** For a loss: the names of the objects for which the subject keeps it. */
+  /** For a loss, the resourceNames for which the subject keeps the permission. */
   keptFor?: string[]
-  /** If the permission annotation limits the rule: the patterns of the buckets that are gained or lost. Empty: only objects without the label. */
+  /**
+   * The gained or lost bucket patterns, if the label-permission annotation limits the rule. An empty list means only
+   * objects without the bucket label.
+   */
   buckets?: string[]
 }
 
-/** The ports that change between each pod or address of one end and each of the other. */
+/** The ports that open or close from every pod or address in `from` to every pod or address in `to`. */
 export interface ConnectionChange extends DiffEntry {
   from: ConnectionEnd
   to: ConnectionEnd
-  /** The side that causes it: egress is that of `from`, and ingress that of `to`. */
+  /** The side whose policies cause the change: the egress of `from`, or the ingress of `to`. */
   side: 'egress' | 'ingress'
   /** The ports that close. */
   before: PortRange[]
   /** The ports that open. */
   after: PortRange[]
-  /** For a workload that only one version has. It is `from`, `to` has only a name, and the ports are in the lists here. */
+  /**
+   * Set for an added or removed workload. `from` is then that workload, `to` has only a name, and this field lists the
+   * peers and ports.
+   */
   workload?: WorkloadChange
-  /** The ports close because the pods on `side` are now isolated. All entries that follow from this have the same value. */
+  /**
+   * Set if the ports close because the pods on `side` are now isolated. All entries with the same cause share this
+   * value.
+   */
   isolation?: Isolation
-  /** The ports open because a selector has changed, and no file shows the pods that it matched. They may never have existed. */
+  /**
+   * Set if the ports open because a selector changed, and the pods that it used to match are in no file. Those pods may
+   * never have existed.
+   */
   isDeselected?: true
-  /** The peers use hostNetwork, and only share the change of other pods, which has its own entry. Only JSON lists it. */
+  /**
+   * Set if the peers use hostNetwork and merely share a change of other pods, which has its own entry. Only the JSON
+   * output lists such entries.
+   */
   isIncidental?: true
-  /** The closed connections that a workload's own settings ask for. */
+  /** The closed connections that a workload is configured to make. */
   brokenCalls?: BrokenCall[]
 }
 
@@ -108,7 +139,7 @@ export interface BrokenCall {
   client: string
   /** The variable, the flag, or the key of a mounted file: "DB_URL". */
   setting: string
-  /** "shop/db" */
+  /** The Service that the setting refers to: "shop/db". */
   service: string
 }
 
@@ -116,30 +147,33 @@ export interface WorkloadChange {
   change: 'added' | 'removed'
   reaches: AllowedPeers[]
   isReachedBy: AllowedPeers[]
-  /** A rule allows it a connection: one of its own policies, or a peer's rule that is not for each pod of its namespace. */
+  /**
+   * Whether a rule specifically allows the workload a connection: a rule in its own policies, or a peer's rule that
+   * does not cover the workload's whole namespace.
+   */
   isAllowedByRule: boolean
-  /** The sides on which a policy isolates it. */
+  /** The directions in which a policy isolates the workload. */
   isolatedSides: ('egress' | 'ingress')[]
 }
 
-/** What is left for pods that no policy isolated on this side before. */
+/** The connections that remain allowed for newly isolated pods. */
 export interface Isolation {
   /** The pods, as in `ConnectionEnd`. */
   name: string
   allowed: AllowedPeers[]
-  /** The gaps that can allow more. */
+  /** The unknowns, such as unread sources, that may allow more connections. */
   dependsOn?: string[]
 }
 
-/** Pods or addresses for which the same changes. */
+/** A group of pods or addresses that a change affects in the same way. */
 export interface ConnectionEnd {
-  /** "shop/web", "every pod in shop but shop/db", "pods with app=backup in ops", "10.0.0.0/8" */
+  /** A display name: "shop/web", "every pod in shop but shop/db", "pods with app=backup in ops", "10.0.0.0/8". */
   name: string
-  /** Those among the pods that are in the files: "shop/web". */
+  /** The group's workloads that are defined in the files: "shop/web". */
   workloads?: string[]
-  /** "10.0.0.0-10.255.255.255" */
+  /** Inclusive IP ranges: "10.0.0.0-10.255.255.255". */
   ranges?: string[]
-  /** What rules name without addresses: "*.example.com", "kube-apiserver", "other nodes". */
+  /** Peers that rules specify by name instead of address: "*.example.com", "kube-apiserver", "other nodes". */
   names?: string[]
 }
 
@@ -149,18 +183,21 @@ export interface AllowedPeers {
   /** The name has an exception: "every pod but shop/db". */
   hasException?: true
   ports: PortRange[]
-  /** The gaps that can deny it. */
+  /** The unknowns, such as unread sources, that may deny the connection. */
   dependsOn?: string[]
 }
 
-/** One request for each pair of an old and a new rule that log requests differently. Dangers come first, then lost events. */
+/**
+ * An example request for a pair of an old and a new rule that log differently. Dangerous entries are listed first, then
+ * lost events.
+ */
 export interface AuditChange extends DiffEntry {
   request: ApiRequest
   before: Recording
   after: Recording
-  /** What the levels do not show: "no event at RequestReceived". */
+  /** A difference other than the level: "no event at RequestReceived". */
   detail?: string
-  /** By the level, then by the number of events, then by the managed fields. */
+  /** The direction of the change, judged by level, then number of events, then managed fields. */
   logs: 'less' | 'more' | 'other stages'
 }
 
@@ -169,26 +206,29 @@ export interface DriverChange extends DiffEntry {
   driver: string
   /** A field of its spec; "" if the driver is added or removed. */
   field: string
-  /** What mounts do now, in sentences. */
+  /** The effect on volume mounts, in sentences. */
   effect: string
   /** The field is immutable, so the object has to be deleted and created again. */
   mustRecreate: boolean
 }
 
 export interface NotCompared {
-  /** The name of the chart dependency that it is about. */
+  /** The name of the chart dependency that was not compared, if any. */
   dependency?: string
   target: string
-  /** "the objects from https://example.com/app.yaml", "CiliumNetworkPolicy shop/web" */
+  /**
+   * Names the part that was not compared: "the objects from https://example.com/app.yaml", "CiliumNetworkPolicy
+   * shop/web".
+   */
   reason: string
   location?: DiffLocation
-  /** The change has made the files invalid, so the entries can be wrong too. */
+  /** Set if the change made the files invalid, so the other diff entries may be wrong. */
   isError?: true
-  /** `whichrule download` can get what is missing. */
+  /** Set if `whichrule download` can fetch the missing source. */
   needsDownload?: true
   /**
-   * It is listed, but `--fail-on danger` passes it: a line that no chart values were found for, a gap that only the baseline has,
-   * or a workload that switches to the account `default`.
+   * Set if this entry does not fail `--fail-on danger`. Examples are a template line that no chart values could enable,
+   * an unread source that only the baseline has, and a workload that switches to the service account `default`.
    */
   passesDanger?: true
 }

@@ -1,9 +1,15 @@
-/** Something that a target gets from a server. The texts are those of the repository, and are not validated. */
+/**
+ * A chart, resource or Git repository that a target loads from a server. The strings come from the analyzed files and
+ * are not validated.
+ */
 export type RemoteSource = RemoteChart | RemoteResources | RemoteRepository
 
 export interface RemoteChart {
   type: 'chart'
-  /** Without the chart's name and a final slash: "https://charts.example.com", "oci://registry.example.com/charts". */
+  /**
+   * The repository URL, without the chart name or a trailing slash: "https://charts.example.com",
+   * "oci://registry.example.com/charts".
+   */
   repository: string
   name: string
   /** A version, a range such as "^1.2", the tag of an OCI artifact, its digest ("sha256:…"), or "" for the newest. */
@@ -21,26 +27,29 @@ export interface RemoteRepository {
   type: 'git'
   /** As it is written: "https://github.com/example/app", "ssh://git@example.com/app.git", "git@example.com:app.git". */
   url: string
-  /** The name of a tag, or the 40 digits of a commit. */
+  /** A tag name or a 40-character commit hash. */
   revision: string
 }
 
 /**
- * What `whichrule download` has got for a source: the files of a chart, those of a repository, or one YAML file with what
- * kustomize builds.
+ * The files that `whichrule download` cached for a source: a chart, a repository, or a single YAML file with
+ * kustomize's output.
  */
 export interface Download {
-  /** That of its folder, in the same form as the URIs of the other files. */
+  /** The URI of the download's folder, in the same form as the workspace's file URIs. */
   uri: string
   files: readonly DownloadedFile[]
 }
 
 export interface DownloadedFile {
-  /** Below the folder, with "/": "Chart.yaml", "templates/role.yaml". */
+  /** The path relative to the download's folder, with "/" as separator: "Chart.yaml", "templates/role.yaml". */
   path: string
-  /** It is only called if the file is needed, and must not throw. */
+  /** Returns the file's content. It is called lazily and must not throw. */
   read(): Uint8Array
 }
 
-/** Looks into the cache. undefined if the source was not downloaded. A workspace asks once for each source. */
+/**
+ * Looks up a source in the download cache, and returns undefined if it is missing. A workspace calls it once per
+ * source.
+ */
 export type FindDownload = (source: RemoteSource) => Download | undefined

@@ -8,39 +8,54 @@ export interface ExplainOptions {
   featureGates?: Record<string, boolean>
   /** The names that the label-permission webhook uses. Default: those of SD-EWAN. */
   bucketPermission?: Partial<BucketPermission>
-  /** The namespace that the files are applied to: that of objects and requests without one. Default: unknown. */
+  /**
+   * The namespace that the files are applied to. It is used for objects and requests without a namespace. Default:
+   * unknown.
+   */
   namespace?: string
-  /** The target to ask: its name, or a definition that replaces the search. Default: those that contain what is asked about. */
+  /**
+   * The target to query: a name, or a definition that replaces target discovery. Default: the targets that contain the
+   * request's service account, user or pods.
+   */
   target?: string | TargetDefinition | undefined
-  /** Without `target`, the ones that contain this file are asked. If it is disabled, it is enabled. */
+  /**
+   * A file URI. If `target` is not set, the targets that contain this file are queried. A disabled file is enabled for
+   * the query.
+   */
   openFile?: string | undefined
 }
 
 export type VerdictWord = 'Allowed' | 'Denied' | 'Depends' | 'Logged' | 'Not logged' | 'Mounted' | 'Not mounted'
 
 export interface Suggestion {
-  /** "shop/web and shop/db" */
+  /** The suggested names, for display: "shop/web and shop/db". */
   names: string
   request: Request
 }
 
 interface ExplanationOf<K extends string, O> extends AnswerProvenance {
   kind: K
-  /** The object that gives the answer, or the first one if there are several. */
+  /**
+   * The file of the deciding object, or of the first if there are several. `document` is its 0-based index in that
+   * file.
+   */
   uri: string
   document: number
   word: VerdictWord
-  /** What belongs after the word: "at level Metadata", "on TCP 80". */
+  /** A qualifier that follows `word`: "at level Metadata", "on TCP 80". */
   extent?: string
-  /** What decides: one sentence of about 100 characters at most, without its period and without places in files. */
+  /**
+   * The main reason for the verdict: one sentence of up to about 100 characters, without a final period or file
+   * locations.
+   */
   reason: string
   /** Further sentences, such as what is assumed about a network plugin. */
   reasonNotes: string[]
   /** For a pasted denial that the files allow: the entries of `reasonNotes` that say how the cluster can differ. */
   clusterDifference?: string[]
-  /** All of these in one line. */
+  /** `word`, `extent`, `reason` and `reasonNotes` combined in one line. */
   verdict: string
-  /** If the request has a name that the files do not have: the similar names, and the request with them. */
+  /** Set if a name in the request looks like a typo: the similar names from the files, and the corrected request. */
   suggestion?: Suggestion
   outcome: O
   trace: TraceStep[]
@@ -58,9 +73,12 @@ export type Explanation =
 export type Explanations = Explanation[] & { problem?: RequestProblem }
 
 /**
- * What a step is about: an object with rules, a rule or a similar part that matches or does not, or one of its
- * conditions. A group only has a label for its steps. A note has no line of its own, because it is about a whole object
- * or about something that no file contains.
+ * The role of a trace step:
+ * - `group`: only a label for its child steps.
+ * - `policy`: an object with rules.
+ * - `rule`: a rule, or a similar part that can match.
+ * - `condition`: one condition of a rule.
+ * - `note`: information without a source line, about a whole object or something outside the files.
  */
 export type StepRole = 'group' | 'policy' | 'rule' | 'condition' | 'note'
 
@@ -69,22 +87,25 @@ export interface TraceStep {
   label: string
   result: 'match' | 'no-match' | 'not-reached' | 'depends'
   reason: string
-  /** What the reason is about, if the line does not show it: 'egress of shop/web'. */
+  /** The topic of the reason, if the source line does not show it: 'egress of shop/web'. */
   subject?: string
   /** A few words to show at the end of the step's line, if the reason is too long for that. */
   brief?: string
-  /** For an end that denies a connection: the sentence of the reason or the notes that says why. */
+  /**
+   * For the side that denies a connection, the sentence from the explanation's `reason` or `reasonNotes` that explains
+   * the denial.
+   */
   cause?: string
   uri: string
   range: Range
   path: string
-  /** Only one condition is not met. */
+  /** Set for a near miss, where only one condition fails. */
   near?: true
-  /** It matches, and its action is to deny. */
+  /** Set if the rule matches and its action is to deny. */
   denies?: true
-  /** The reason of the verdict is about this step, although it does not match. */
+  /** Set if the verdict's reason refers to this step, although the step does not match. */
   decides?: true
-  /** It only repeats the step above it. An editor marks its line, but lists leave it out. */
+  /** Set if the step only repeats its parent. Editors highlight its line, but lists omit it. */
   repeats?: true
   steps?: TraceStep[]
 }
@@ -96,12 +117,15 @@ export type AuditLevel = (typeof AUDIT_LEVELS)[number]
 
 export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete' | 'Panic'
 
-/** What an audit outcome can depend on although the level of the rules, as they are written, is known. */
+/**
+ * A reason why an audit outcome may not apply, although the level of the written rules is known: kube-apiserver rejects
+ * the policy ('rejected'), a template adds to it ('added'), or part of it cannot be parsed ('unreadable').
+ */
 export type AuditCaveat = 'rejected' | 'added' | 'unreadable'
 
 export interface AuditOutcome {
   level: AuditLevel
-  /** -1 if no rule matches. */
+  /** The 0-based index of the matching rule, or -1 if no rule matches. */
   ruleIndex: number
   /** In stage order, without duplicates. */
   omitStages: string[]
@@ -109,8 +133,8 @@ export interface AuditOutcome {
   /** The audit events for this request, in order. */
   events?: AuditEvent[]
   /**
-   * What the answer depends on, such as "template values in rule 2". The other fields are then those of the first rule that
-   * certainly matches. Empty if the answer is definite.
+   * The unknowns that can change the answer, such as "template values in rule 2". The other fields then describe the
+   * first rule that certainly matches. Empty if the answer is definite.
    */
   dependsOn: string[]
   /** The ids of the entries of `dependsOn` that are caveats. Missing if there are none. */
@@ -123,7 +147,7 @@ export interface AuditEvent {
   responseObject: boolean
 }
 
-/** Ports of one protocol, both ends included. */
+/** An inclusive range of ports for one protocol. */
 export interface PortRange {
   protocol: 'TCP' | 'UDP' | 'SCTP'
   first: number
@@ -133,7 +157,7 @@ export interface PortRange {
 export interface ConnectionOutcome {
   /** 'depends' if the files do not show enough to tell. */
   allowed: boolean | 'depends'
-  /** If it depends: on what, such as "the labels of shop/web-0". Otherwise empty. */
+  /** The unknowns behind 'depends', such as "the labels of shop/web-0". Otherwise empty. */
   dependsOn: string[]
   /**
    * Only for a request without a port: the ports that are certainly allowed. `allowed` is true if there are any. The other
@@ -145,11 +169,11 @@ export interface ConnectionOutcome {
   byPolicies: {
     direction: 'egress' | 'ingress'
     policy: string
-    /** 'isolate': it denies what no rule allows. 'deny' and 'pass' are those of a rule. */
+    /** 'isolate' means that the policy denies all traffic that no rule allows. 'deny' and 'pass' are rule actions. */
     effect: 'allow' | 'isolate' | 'deny' | 'pass'
-    /** Counted from 0 in its list; Cilium's rules that deny have a list of their own. */
+    /** The rule's 0-based index in its list. Cilium's deny rules are a separate list. */
     rule?: number
-    /** Only for the policies of administrators. */
+    /** Only set for cluster-wide admin policies. */
     tier?: 'Admin' | 'Baseline'
     priority?: number
     reason?: 'no-rules' | 'no-peer-match' | 'ports-mismatch' | 'named-port-unmatched'
@@ -180,11 +204,17 @@ export interface ConnectionOutcome {
 export interface RbacOutcome {
   /** The answer of RBAC, and of the label-permission webhook if it is called. */
   allowed: boolean | 'depends'
-  /** If it depends: on what, such as "the rules of ClusterRole ops, which are not in these files". Otherwise empty. */
+  /**
+   * The unknowns behind 'depends', such as "the rules of ClusterRole ops, which are not in these files". Otherwise
+   * empty.
+   */
   dependsOn: string[]
-  /** "Role shop/pod-reader rules[0]", "ClusterRole reader rules[2]", "system:masters". */
+  /**
+   * The rule or group that grants the request: "Role shop/pod-reader rules[0]", "ClusterRole reader rules[2]",
+   * "system:masters".
+   */
   by?: string
-  /** "RoleBinding shop/ada-reads". */
+  /** The binding that grants the request: "RoleBinding shop/ada-reads". */
   via?: string
   alsoBy?: { by: string; via: string }[]
   /** The check after authorization that denies the request, or on which it depends. */
@@ -203,9 +233,14 @@ export interface RbacOutcome {
 export interface MountOutcome extends Partial<PublishedVolume> {
   /** Whether the kubelet calls NodePublishVolume. 'depends' if the files do not show enough to tell. */
   published: boolean | 'depends'
-  /** What any part of the outcome depends on, such as "whether the node has SELinux". Empty if all of it is definite. */
+  /**
+   * The unknowns that affect any part of the outcome, such as "whether the node has SELinux". Empty if the outcome is
+   * definite.
+   */
   dependsOn: string[]
-  /** What kube-apiserver does with the CSIDriver. Absent if the files do not lead to a CSI volume. */
+  /**
+   * The result of submitting the CSIDriver to kube-apiserver. Absent if the volume does not resolve to a CSI volume.
+   */
   apiServer?: {
     accepted: boolean
     errors: string[]
@@ -217,11 +252,14 @@ export interface MountOutcome extends Partial<PublishedVolume> {
   lifecycleMode?: 'Ephemeral' | 'Persistent'
   /** The kubelet's error, if the driver does not support the mode. */
   error?: string
-  /** What differs between versions, with ranges such as "1.35-1.37". Empty if all have the same outcome. */
+  /**
+   * The differences between Kubernetes versions, with ranges such as "1.35-1.37". Empty if all versions have the same
+   * outcome.
+   */
   versions?: { apiserver: string; kubelet: string; says: string }[]
 }
 
-/** What the driver gets for a volume, and what else Kubernetes does for it. */
+/** The arguments that the CSI driver receives for a volume, and the related steps that Kubernetes performs. */
 export interface PublishedVolume {
   /** Whether Kubernetes creates a VolumeAttachment, and whether ControllerPublishVolume is called. */
   attach: { volumeAttachment: boolean; controllerPublish: boolean | 'depends' }
@@ -242,5 +280,5 @@ export interface PublishedVolume {
   republish: boolean | null
 }
 
-/** A text, or service account tokens: for each audience, the seconds that its token is valid. */
+/** A string, or service account tokens as a map from audience to token lifetime in seconds. */
 export type PublishValue = string | { $tokens: Record<string, number> }

@@ -1,4 +1,7 @@
-/** The order in which the terminal, the editor and the playground show the steps of an answer: what decides comes first. */
+/**
+ * Orders and collapses an answer's trace steps for the terminal, the editor and the playground. Deciding steps come
+ * first.
+ */
 
 import { RESULT_OF_WORD } from './answer-notes.ts'
 import type { Explanation, TraceStep } from './explanation.ts'
@@ -21,19 +24,25 @@ export interface FoldedRow {
 
 type Answer = Pick<Explanation, 'kind' | 'word' | 'trace'>
 
-/** In each list, the steps that decide come first. Near misses and notes follow, and the rest is one folded row. */
+/**
+ * Builds the display tree for an answer. At each level, deciding steps come first, then near misses and notes. The
+ * remaining steps collapse into one row.
+ */
 export function outlineAnswer(answer: Answer): OutlineRow[] {
   const { kind, word, trace } = answer
-  // The steps of a mount are not alternatives. Each tells something that the driver gets.
+  // A mount's steps are not alternatives. Each describes one input of the driver, so all are shown.
   if (kind === 'csi-driver') return trace.map(step => listStep(step, RESULT_OF_WORD[word]))
   return outlineSteps(trace, findDecidingResult(answer), word !== 'Allowed')
 }
 
-/** The rows that are visible before anything is opened. */
+/** Returns the step rows that are visible before the user expands anything. */
 export const listVisibleRows = (rows: readonly OutlineRow[]): StepRow[] =>
   rows.flatMap(row => ('step' in row ? [row, ...(row.isOpen ? listVisibleRows(row.children) : [])] : []))
 
-/** If an answer depends on a gap, its steps are those of the answer that the files alone give. */
+/**
+ * Returns the step result that explains the verdict. If the verdict is "Depends" only because of an unread source, the
+ * trace still shows the definite answer for the files, so the result is inferred from the trace.
+ */
 function findDecidingResult({ kind, word, trace }: Answer): TraceStep['result'] {
   const hasResult = (result: TraceStep['result']) => trace.some(step => step.result === result)
   if (kind === 'audit-policy') return 'match'
@@ -42,7 +51,10 @@ function findDecidingResult({ kind, word, trace }: Answer): TraceStep['result'] 
   return isDenied ? 'no-match' : 'match'
 }
 
-/** `result` is that of the step above. A near miss is only shown if there can be something to repair. */
+/**
+ * Builds the rows for one level of the trace. `result` is the parent step's result. `showsNearMisses` is false for an
+ * allowed request, which has nothing to fix.
+ */
 function outlineSteps(
   given: readonly TraceStep[],
   result: TraceStep['result'],
@@ -54,7 +66,7 @@ function outlineSteps(
   const nearMisses = showsNearMisses ? findNearMisses(others, deciding) : []
   const notes = others.filter(step => step.role === 'note' && !nearMisses.includes(step))
   const remaining = others.filter(step => step.role !== 'note' && !nearMisses.includes(step))
-  // A group such as "3 other policies" has its own count, so folding it would count it as one.
+  // A group such as "3 other policies" is already a summary, and folding would miscount it as one step.
   const groups = remaining.filter(({ role, result }) => role === 'group' && result === 'not-reached')
   const rest = remaining.filter(step => !groups.includes(step))
   const shown = [
@@ -62,7 +74,8 @@ function outlineSteps(
     ...nearMisses.map(step => openStep(step, 'near miss', showsNearMisses)),
     ...notes.map(closeStep),
   ]
-  // A single step takes no more room than a folded row, but a mismatch looks like a problem where there is nothing to repair.
+  // Folding a single step saves no space. Fold it anyway if it is a mismatch in an allowed answer, where it would look
+  // like a problem.
   const isFolded = rest.length > 1 || (!showsNearMisses && rest[0]?.result === 'no-match')
   if (!isFolded) return [...shown, ...[...rest, ...groups].map(closeStep)]
   const followsRule = shown.some(({ step }) => step.role === 'rule')
@@ -70,8 +83,8 @@ function outlineSteps(
 }
 
 /**
- * A near miss in the steps that decide hides those in their alternatives. It does not hide a policy that nearly applies,
- * because that policy can be the cause even if a rule of another is close.
+ * Selects the near misses to show among the non-deciding steps. If a deciding step already contains a near miss, only
+ * policies that nearly apply are kept, because such a policy can still be the real cause.
  */
 function findNearMisses(others: readonly TraceStep[], deciding: readonly TraceStep[]): TraceStep[] {
   const nearMisses = others.filter(containsNearMiss)
@@ -79,6 +92,10 @@ function findNearMisses(others: readonly TraceStep[], deciding: readonly TraceSt
   return nearMisses.filter(({ role, result }) => role === 'group' && result === 'not-reached')
 }
 
+/**
+ * Returns the steps that explain their parent's result: explicitly flagged steps first, then steps that are uncertain
+ * or have the same result.
+ */
 function findDecidingSteps(steps: readonly TraceStep[], result: TraceStep['result']): TraceStep[] {
   if (result === 'not-reached') return []
   const named = steps.filter(step => contains(step, inner => inner.decides === true || inner.denies === true))
@@ -115,7 +132,10 @@ function listStep(step: TraceStep, result: TraceStep['result']): StepRow {
   return { step, importance, isOpen: true, children: (step.steps ?? []).map(inner => listStep(inner, result)) }
 }
 
-/** Rules are only "other" rules if the list shows a rule before them. */
+/**
+ * Collapses steps into one row such as "3 other rules". The word "other" is only used if a rule is shown above
+ * (`followsRule`).
+ */
 function foldSteps(steps: readonly TraceStep[], followsRule: boolean): FoldedRow {
   const children = steps.map(closeStep)
   const misses = steps.filter(({ role, result }) => role === 'rule' && result === 'no-match')

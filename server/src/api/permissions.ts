@@ -3,8 +3,8 @@ import type { AnswerProvenance } from './target.ts'
 import type { Range } from './text.ts'
 
 /**
- * A user, as authenticated; a service account also as "shop/web", or as "web" if only one namespace has it. Without groups, those
- * that the name implies (system:authenticated, …) are used.
+ * An authenticated user. A service account can also be given as "shop/web", or as "web" if only one namespace has it.
+ * If `groups` is omitted, the groups that the name implies are used, such as system:authenticated.
  */
 export interface Who {
   user: string
@@ -17,10 +17,13 @@ export interface Permissions extends AnswerProvenance {
   groups: string[]
   /** One entry for each rule and binding, in the order in which RBAC checks them. */
   permissions: Permission[]
-  /** What every cluster grants to the user: "Group system:authenticated has ClusterRole system:basic-user". */
+  /**
+   * The user's grants from Kubernetes' default bindings: "Group system:authenticated has ClusterRole
+   * system:basic-user".
+   */
   byDefault: string[]
   /**
-   * What can change the list, such as "the namespace that these files are applied to", or what a binding grants with a role
+   * The unknowns that can change the list, such as "the namespace that these files are applied to", or a bound role
    * that is not in the files. Empty if the list is definite.
    */
   dependsOn: string[]
@@ -33,45 +36,53 @@ export interface Permission extends PlaceInFile {
   resources: string[]
   resourceNames: string[]
   nonResourceURLs: string[]
-  /** "get and list on pods (core)" */
+  /** A readable summary: "get and list on pods (core)". */
   words: string
-  /** Each verb on each target that it grants here. The verb "*" is also listed as the usual verbs. */
+  /** Each granted combination of a verb and a resource or URL. The verb "*" is also expanded to the standard verbs. */
   actions: Action[]
-  /** How a label-permission webhook limits it: "writable buckets: ward and lab". */
+  /** The restrictions that a label-permission webhook adds: "writable buckets: ward and lab". */
   limits?: string[]
   /**
-   * The namespace where it applies; "" for all namespaces and for cluster-scoped resources. null if it is one namespace
-   * that the files do not name; `dependsOn` of the answer then has the reason.
+   * The namespace in which the permission applies, or "" for all namespaces and cluster-scoped resources. null means a
+   * single namespace that the files do not specify, and the answer's `dependsOn` then explains why.
    */
   namespace: string | null
   /** The subject that includes the user: "User alice", "Group dev". */
   subject: string
-  /** "Role shop/reader rules[0]" */
+  /** The granting rule: "Role shop/reader rules[0]". */
   by: string
-  /** "RoleBinding shop/b" */
+  /** The granting binding: "RoleBinding shop/b". */
   via: string
 }
 
 export interface Action {
   verb: string
-  /** "secrets (core) named db", "/metrics" */
+  /** The resource or non-resource URL: "secrets (core) named db", "/metrics". */
   requestTarget: string
-  /** The same without the name of the core group: "secrets named db". */
+  /** `requestTarget` without the core group's name: "secrets named db". */
   shortRequestTarget: string
-  /** What it lets the user do beyond that: "read the passwords, keys and tokens in Secrets". */
+  /** For a dangerous action, the capability that it implies: "read the passwords, keys and tokens in Secrets". */
   danger?: string
 }
 
-/** Everyone who can send a request, regardless of its user. A text without a namespace, or the namespace "*", means any. */
+/**
+ * The subjects that can send a request. The request's own user is ignored. The namespace "*", or a request string
+ * without a namespace, means any namespace.
+ */
 export interface Holders extends AnswerProvenance {
   /** One entry for each subject and binding. */
   holders: Holder[]
-  /** Who cannot send it there, but gets the same data with another `verb`. Absent if there is no one. */
+  /**
+   * The subjects that cannot send the request, but can get the same data with another `verb`. Absent if there are none.
+   */
   byOtherVerbs?: Holder[]
-  /** Who can send it in every cluster, besides controllers: "Group system:masters has ClusterRole cluster-admin". */
+  /**
+   * The subjects that Kubernetes' default bindings allow, excluding controllers: "Group system:masters has ClusterRole
+   * cluster-admin".
+   */
   byDefault: string[]
   /**
-   * What can change the list, such as "the namespace that these files are applied to", or what a binding grants with a role
+   * The unknowns that can change the list, such as "the namespace that these files are applied to", or a bound role
    * that is not in the files. Empty if the list is definite.
    */
   dependsOn: string[]
@@ -80,27 +91,32 @@ export interface Holders extends AnswerProvenance {
 export interface Holder extends PlaceInFile {
   kind: 'User' | 'Group' | 'ServiceAccount'
   name: string
-  /** The namespace of a ServiceAccount; "" for others, and if it is the unknown namespace of the files. */
+  /** A ServiceAccount's namespace. It is "" for users and groups, and if the files do not specify the namespace. */
   namespace: string
-  /** The namespace where the binding grants it; "" for all namespaces, null for one that the files do not name. */
+  /**
+   * The namespace in which the binding grants the request: "" for all namespaces, or null if the files do not specify
+   * it.
+   */
   grantedIn: string | null
-  /** Only in `byOtherVerbs`: "list". */
+  /** The alternative verb, such as "list". Only set in `byOtherVerbs`. */
   verb?: string
   by: string
   via: string
 }
 
-/** The place in the file: the rule, the binding of a default role, or the subject. */
+/** The source location of an entry: the rule, the binding of a default role, or the subject. */
 interface PlaceInFile {
-  /** The targets that have it, if others that the answer is about do not. */
+  /** The names of the targets that have this entry. Absent if all compared targets have it. */
   onlyIn?: string[]
   uri: string
   /** The 0-based index of the document in the file. */
   document: number
   range: Range
-  /** "rules[0]" */
+  /** The field path in the document: "rules[0]". */
   path: string
 }
 
-/** If the request is invalid, or is not one to the API server, the lists are empty and `problem` says why. */
+/**
+ * The result of `whoMay`. If the input is invalid or not an API request, the lists are empty and `problem` says why.
+ */
 export type HoldersResult = Holders & { problem?: RequestProblem }

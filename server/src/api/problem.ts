@@ -6,13 +6,16 @@ import type { Range, SourceText, TextEdit } from './text.ts'
 export type Severity = 'error' | 'warning' | 'information' | 'hint'
 
 /**
- * A set of rules. "recommended" is always on. "security" finds what works as written but is risky, and "tidy" finds text
- * without effect.
+ * A set of rules. "recommended" is always enabled. "security" reports configuration that works but is risky, and "tidy"
+ * reports configuration that has no effect.
  */
 export type Preset = 'recommended' | 'security' | 'tidy'
 
 export interface CheckOptions {
-  /** A name, or a definition that replaces the search. What other targets build from the files is not checked. */
+  /**
+   * The target to check: a name, or a definition that replaces target discovery. Objects that other targets build are
+   * not checked.
+   */
   target?: string | TargetDefinition | undefined
   /**
    * "1.37" (default: the newest) or a range "1.33-1.37", which reports problems in any of its versions. A version that is
@@ -21,9 +24,9 @@ export interface CheckOptions {
   kubernetesVersion?: string
   /** Feature gates that differ from the defaults of the version. */
   featureGates?: Record<string, boolean>
-  /** The presets to turn on in addition to "recommended". */
+  /** The presets to enable in addition to "recommended". */
   presets?: readonly Preset[]
-  /** The severity of single rules by id. It also turns on a rule whose preset is off. */
+  /** Severity overrides by rule ID. A severity also enables a rule whose preset is disabled. */
   rules?: Record<string, Severity | 'off'>
   /**
    * The files before the change, to check immutable fields, ratcheting validation and two-step rollouts. Objects are
@@ -31,7 +34,7 @@ export interface CheckOptions {
    * required.
    */
   baseline?: SourceText[]
-  /** The namespace that the files are applied to, which is that of objects without one. Default: unknown. */
+  /** The namespace that the files are applied to. It is used for objects without a namespace. Default: unknown. */
   namespace?: string
   /** The names that the label-permission webhook uses. Default: those of SD-EWAN. */
   bucketPermission?: Partial<BucketPermission>
@@ -40,7 +43,10 @@ export interface CheckOptions {
 }
 
 export interface Problem {
-  /** 'audit/unreachable-rule', 'apiserver/invalid', 'yaml/syntax', 'config/…', 'suppression/unused'. */
+  /**
+   * The rule ID, such as 'audit/unreachable-rule', 'apiserver/invalid', 'yaml/syntax', 'config/…' or
+   * 'suppression/unused'.
+   */
   rule: string
   severity: Severity
   message: string
@@ -49,12 +55,14 @@ export interface Problem {
   document: number
   kind: string
   /**
-   * `.key` for [A-Za-z_][A-Za-z0-9_]*, `['key']` for any other YAML key, `[n]` for items; `["key"]` and `[n]` inside a
-   * JSON string.
+   * The field path. It uses `.key` for keys that match [A-Za-z_][A-Za-z0-9_]*, `['key']` for other YAML keys, and `[n]`
+   * for items. Inside a JSON string, it uses `["key"]` and `[n]`.
    */
   path: string
   range: Range
-  /** For a version range: the versions with the problem, if not all have it: "1.33-1.35". */
+  /**
+   * The affected Kubernetes versions, such as "1.33-1.35". Only set if part of the checked version range is unaffected.
+   */
   versions?: string
   apiServer?: ApiServerVerdict
   related?: RelatedPlace[]
@@ -62,7 +70,9 @@ export interface Problem {
   fixes: Fix[]
   /** A request whose explanation shows the cause. */
   request?: string
-  /** For a missing permission: the requests that the program will be denied. `allow` has the edits for them. */
+  /**
+   * For a missing permission, the service account's requests that will be denied. Pass them to `allow` to get edits.
+   */
   missingRequests?: readonly ApiRequest[]
   /** The rule's page, relative to the package: 'docs/rules/audit/unreachable-rule.md'. */
   docs: string
@@ -107,7 +117,7 @@ export interface ApiServerVerdict {
   stage: 'yaml' | 'discovery' | 'decode' | 'strict' | 'version' | 'validation' | 'empty' | 'accepted'
   /** The server's message, if known. */
   message?: string
-  /** The server rejects the object, or the policy file, because of it. */
+  /** Whether this problem makes the server reject the object or the policy file. */
   fatal: boolean
   warningKind?: 'ambiguous' | 'nonstandard' | 'noncanonical' | 'unset'
   /** What the server's warning suggests instead. */
@@ -123,25 +133,30 @@ export interface ProposedFix {
 
 export interface Fix extends ProposedFix {
   /**
-   * A preferred fix that changes nothing but what the problem is about: no request is recorded less, no connection is
-   * allowed in addition, and no subject gains a right. "Fix All", fix on save and --fix apply these, and no others.
+   * True for a preferred fix without side effects: it logs no request in less detail, allows no additional connection,
+   * and grants no permission. "Fix All", fix on save and --fix apply only safe fixes.
    */
   safe: boolean
   /** Why a preferred fix is not safe. */
   risk?: FixRisk | undefined
 }
 
-/** What a fix would do that the author of a file has to decide. */
+/**
+ * A side effect that makes a fix unsafe to apply automatically. Each value completes the phrase "The fix would ...".
+ */
 export type FixRisk =
   | 'log less'
   | 'allow more'
   | 'grant more'
-  /** A role loses an entry. Even one that matches no request is needed to create a role or a binding with it. */
+  /**
+   * A role loses an entry. Even an entry that matches no request matters, because escalation prevention requires it for
+   * creating or binding a role with that entry.
+   */
   | 'grant less'
   | 'change a level'
   | 'change the list of rules'
   | 'add or remove objects'
-  /** Of an object that the API server rejects, more than one key or value. */
+  /** The fix changes more than one key or value in an object that the API server rejects. */
   | 'change more than a word'
   | 'depend on a template'
   | 'take too long to check'

@@ -4,24 +4,28 @@ import type { Range } from './text.ts'
 
 export interface ReachOptions extends ExplainOptions {
   /**
-   * Only connections of one workload: "shop/web", "shop/Deployment/web"; or of a namespace: "shop/*". "web" and
-   * "Deployment/web" are the workload with this name in the namespace of the files, or else those in all namespaces.
+   * Limits the result to the connections of one workload ("shop/web", "shop/Deployment/web") or one namespace
+   * ("shop/*"). "web" and "Deployment/web" are first looked up in the namespace that the files are applied to, and
+   * otherwise match in all namespaces.
    */
   workload?: string
 }
 
 /**
- * Which connections the policies in the files allow between the workloads in the files. Lists refer to each other by 0-based
- * index, and contain equal values only once.
+ * The connections that the policies allow between the workloads in the files. The lists are deduplicated, and refer to
+ * each other by 0-based index.
  */
 export interface Reach extends AnswerProvenance {
-  /** "shop", "shop/web"; "" for everything. */
+  /** The queried namespace or workload, such as "shop" or "shop/web", or "" for everything. */
   scope: string
-  /** First those in the scope, sorted by name, then the others. OtherPods comes last. */
+  /** The connection endpoints. The ends in the scope come first, sorted by name, and `OtherPods` come last. */
   ends: ReachEnd[]
   /** The number of ends in the scope. */
   inScope: number
-  /** [from][to]: the index of a verdict. Rows outside of the scope contain only the columns in the scope. */
+  /**
+   * `matrix[from][to]` is an index into `verdicts`, where `from` and `to` are indexes into `ends`. Rows outside the
+   * scope only have the first `inScope` columns.
+   */
   matrix: number[][]
   verdicts: ReachVerdict[]
   policies: ReachPolicy[]
@@ -29,8 +33,8 @@ export interface Reach extends AnswerProvenance {
   /** Assumptions on which an answer depends, because network plugins differ. 'no-mesh': Istio's ambient mode is ignored. */
   assumes: ('ipBlock-pod-ip' | 'no-mesh')[]
   /**
-   * What can change the answer as a whole, such as "whether overlays/prod is applied"; empty if nothing can. What only concerns
-   * some connections is in their verdicts.
+   * The unknowns that can change the whole answer, such as "whether overlays/prod is applied". Unknowns that only
+   * affect some connections are in their verdicts.
    */
   dependsOn: string[]
   /** The number of workloads that are omitted, because there are too many. */
@@ -40,26 +44,27 @@ export interface Reach extends AnswerProvenance {
 export type ReachEnd = ReachWorkload | OtherPods
 
 /**
- * A Pod, the pods of a Deployment or another workload, or pods that only the podSelector of a policy describes, such as those
- * that an operator creates. These have `podLabels`, an empty kind and name, and the selector as their place.
+ * A Pod, or the pods of a workload such as a Deployment. It can also represent pods that are only known from a policy's
+ * podSelector, such as operator-created pods. Such an entry has `podLabels`, an empty kind and name, and the selector's
+ * location.
  */
 export interface ReachWorkload {
   type: 'workload'
   /** "shop/web", or "shop/Deployment/web" if several kinds have the same name; "pods with app=db in shop". */
   title: string
   kind: string
-  /** "" if the files do not name it. */
+  /** The namespace, or "" if the files do not specify it. */
   namespace: string
   name: string
-  /** The labels that the selector requires. The pods are evaluated with no others. */
+  /** The labels that the selector requires. The pods are assumed to have no other labels. */
   podLabels?: Record<string, string>
   /** Ends with the same number are in one namespace, and all policies treat them the same. */
   group: number
-  /** The pod uses hostNetwork, for which policies are not defined. */
+  /** Whether the pod uses hostNetwork, for which NetworkPolicy behavior is undefined. */
   hostNetwork: boolean
-  /** The directions for which at least one policy isolates it. Those of administrators never do. */
+  /** The directions in which at least one policy isolates the pods. Admin policies never isolate. */
   isolated: ('egress' | 'ingress')[]
-  /** Addresses outside of pods: all of them, split where rules distinguish them. */
+  /** The verdicts for non-pod addresses. Each list covers all addresses, split wherever rules distinguish them. */
   outside: { from: ReachAddresses[]; to: ReachAddresses[] }
   uri: string
   document: number
@@ -67,8 +72,9 @@ export interface ReachWorkload {
 }
 
 /**
- * Pods that are not in the files: those that a rule names, such as "pods with app=web in namespace shop", the cluster's DNS,
- * and those of other namespaces, represented by a pod without labels. All but the last only if policies treat them differently.
+ * Pods that are not in the files. Pods in other namespaces are always listed, represented by a pod without labels. The
+ * cluster's DNS and pods that a rule selects, such as "pods with app=web in namespace shop", are only listed if
+ * policies treat them differently.
  */
 export interface OtherPods {
   type: 'others'
@@ -84,17 +90,26 @@ export interface ReachAddresses {
    * address".
    */
   title: string
-  /** "10.0.0.0-10.255.255.255", in order. Empty for what a rule names without addresses: "*.example.com", "kube-apiserver". */
+  /**
+   * Sorted IP ranges such as "10.0.0.0-10.255.255.255". Empty for peers that a rule specifies by name, such as
+   * "*.example.com" or "kube-apiserver".
+   */
   ranges: string[]
-  /** For a host or kube-apiserver, the name to use in a request. A name with a wildcard is not valid there. */
+  /** For a host or kube-apiserver, the name to use in a request. Requests do not accept wildcard names. */
   requestName?: string
   verdict: number
 }
 
 export interface ReachVerdict {
-  /** 'some': the listed ports. 'depends': `dependsOn` of a side, or a pod uses hostNetwork, where plugins differ. */
+  /**
+   * 'some' means the ports in `ports`. 'depends' means that a side has `dependsOn`, or that a pod uses hostNetwork,
+   * where network plugins differ.
+   */
   allowed: 'all' | 'some' | 'none' | 'depends'
-  /** For 'all', every port of each protocol; for 'depends', those that the policies allow as written, if all are evaluated. */
+  /**
+   * The allowed ports. For 'all', this is every port of each protocol. For 'depends', it is the ports that the policies
+   * allow as written, provided that all policies could be evaluated.
+   */
   ports: ReachPorts[]
   /** For 'depends': the ports that are allowed in any case, if there are any. */
   certain?: PortRange[]
@@ -103,7 +118,7 @@ export interface ReachVerdict {
 }
 
 export interface ReachPorts extends PortRange {
-  /** The rules that allow these ports, on both sides; empty if no rule is needed. */
+  /** Indexes into `Reach.rules` for the egress and ingress rules that allow these ports. Empty if no rule is needed. */
   rules: number[]
 }
 
@@ -111,40 +126,46 @@ export interface ReachPorts extends PortRange {
 export interface ReachSide {
   allowed: 'all' | 'some' | 'none' | 'depends'
   /**
-   * 'address': not a pod. 'unselected': no policy. 'loopback': a pod always reaches itself. 'host-network': on either
-   * side. 'node-local': the pod's node, from which no policy isolates it.
+   * The reason for the result:
+   * - 'address': this end is not a pod.
+   * - 'unselected': no policy selects the pod.
+   * - 'policies': the policies decide.
+   * - 'loopback': a pod always reaches itself.
+   * - 'host-network': either end uses hostNetwork.
+   * - 'node-local': the peer is the pod's node, from which no policy isolates the pod.
    */
   why: 'address' | 'unselected' | 'policies' | 'loopback' | 'host-network' | 'node-local'
   /**
-   * The policies that deny the other ports, with a rule or by isolating the pod. In an answer with more than 100,000 different
-   * pairs, denied ones have none.
+   * Indexes into `Reach.policies` for the policies that deny the other ports, with a rule or by isolating the pod. If
+   * an answer has more than 100,000 distinct pairs, this is empty for denied pairs.
    */
   policies: number[]
   /**
-   * What can change the result, which is for the policies as written: "template values, patches or unreadable text", "the
-   * labels of shop/db". If `allowed` is 'depends', a policy that is not evaluated: "GlobalNetworkPolicy default-deny".
+   * An unknown that can change the result for the policies as written: "template values, patches or unreadable text",
+   * "the labels of shop/db". If `allowed` is 'depends', it names a policy that is not evaluated: "GlobalNetworkPolicy
+   * default-deny".
    */
   dependsOn?: string
 }
 
 export interface ReachPolicy {
-  /** "shop/default-deny" */
+  /** The policy's display name: "shop/default-deny". */
   title: string
-  /** Only if it is not a NetworkPolicy. */
+  /** The policy's kind. Absent for a NetworkPolicy. */
   kind?: string
   uri: string
   document: number
   range: Range
 }
 
-/** A rule that allows. */
+/** A rule that allows connections. `policy` is an index into `Reach.policies`. */
 export interface ReachRule {
   policy: number
   direction: 'egress' | 'ingress'
-  /** The 0-based index in its direction. */
+  /** The rule's 0-based index in the policy's ingress or egress list. */
   index: number
   uri: string
   range: Range
-  /** "spec.ingress[0]" */
+  /** The field path in the document: "spec.ingress[0]". */
   path: string
 }

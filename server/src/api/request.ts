@@ -3,39 +3,54 @@ import type { Range } from './text.ts'
 export type Request = ApiRequest | ConnectionRequest | Mount
 
 export interface ApiRequest {
-  /** null: authentication failed, so there is no user. */
+  /** The authenticated user, or null if authentication failed. */
   user: string | { name: string; groups?: string[] } | null
-  /** Used if user is a string. */
+  /** The user's groups. Only used if `user` is a string. */
   groups?: string[]
-  /** The user can have further groups, as in the text of an error, which lists none. */
+  /**
+   * True if the user may be in more groups, for example because the request comes from an error message, which lists no
+   * groups.
+   */
   hasUnknownGroups?: boolean
-  /** It is from an error, an audit event or a review. Anyone can forge such a text, so edits for it are limited. */
+  /**
+   * True if the request was parsed from an error, an audit event or an access review. Such text can be forged, so
+   * `allow` restricts its edits.
+   */
   isPasted?: boolean
-  /** The authorizer of a cluster has denied it, according to its 403 or an audit event. Admission errors do not count. */
+  /**
+   * True if a 403 error or an audit event shows that a cluster's authorizer denied the request. Admission errors do not
+   * count.
+   */
   wasDenied?: boolean
-  /** An audit event shows that it has passed authorization and admission, so no permission is missing. */
+  /** True if an audit event shows that the request passed authorization and admission, so no permission is missing. */
   wasAllowed?: boolean
-  /** An audit event has status 403 for another reason than a denied request, such as a quota. These sentences explain it. */
+  /** Explains an audit event whose 403 status has a cause other than authorization, such as a quota. */
   rejection?: string
-  /** The impersonated user: authorization evaluates this one, the audit policy sees `user`. */
+  /** The impersonated user. Authorization evaluates this user, while the audit policy matches on `user`. */
   actingAs?: { name: string; groups?: string[] }
   verb: string
-  /** What the client tries if this verb is denied: kubectl exec, attach, cp and port-forward send get, then create. */
+  /**
+   * The verb that the client tries if `verb` is denied. kubectl exec, attach, cp and port-forward send get, then
+   * create.
+   */
   fallbackVerb?: string
   /** The kubectl command also works if this request is denied. */
   isOptional?: boolean
   /** The state of the cluster in which the kubectl command needs this request, such as "the object exists". */
   onlyIf?: string
-  /** What is sent if this request is only authorized, such as the review of kubectl auth can-i. The audit policy sees that one. */
+  /**
+   * If this request is only an authorization check, the request that is actually sent, such as the access review of
+   * kubectl auth can-i. The audit policy evaluates the sent request.
+   */
   sentAs?: ApiRequest
-  /** Default: true if `resource` is set. false: resource fields are ignored. */
+  /** If false, the resource fields are ignored. Default: true if `resource` is set. */
   isResourceRequest?: boolean
   apiGroup?: string
   apiVersion?: string
   resource?: string
   subresource?: string
   namespace?: string
-  /** The request is sent in namespaces that only the cluster knows, such as those of the pods on a node. */
+  /** True if the namespace is only known at run time, as for requests about all pods on a node. */
   hasUnknownNamespace?: boolean
   name?: string
   /** The authorizer gets the name even for create and deletecollection, as in an access review or a server-side apply. */
@@ -45,11 +60,14 @@ export interface ApiRequest {
   /** The labels of the object that is sent (create, update, patch) or stored (delete). */
   labels?: Record<string, string>
   oldLabels?: Record<string, string>
-  /** With it, the answer includes the checks after authorization: escalation prevention, signers and owner references. */
+  /**
+   * If set, the answer includes the checks that follow authorization: escalation prevention, signers and owner
+   * references.
+   */
   body?: RequestBody
 }
 
-/** What is known about the object that a request writes. */
+/** The known fields of the object that a request writes. */
 export interface RequestBody {
   name?: string
   /** The rules of a role. For a binding, some rules of its role. */
@@ -59,10 +77,13 @@ export interface RequestBody {
   /** A template can add rules. */
   isIncomplete?: boolean
   roleRef?: { kind: string; name: string }
-  /** That of a CertificateSigningRequest. */
+  /** The signerName of a CertificateSigningRequest. */
   signerName?: string
   ownerReferences?: { apiGroup: string; kind: string; name: string; blockOwnerDeletion?: boolean }[]
-  /** The request changes an existing object, and either keeps what it grants (a new label) or may write anything (a patch). */
+  /**
+   * Set if the request modifies an existing object. 'same-grants' keeps its permissions, as when adding a label.
+   * 'unknown' can write anything, as with a patch.
+   */
   change?: 'same-grants' | 'unknown'
   /** An error shows that the request itself was authorized, so only its body is checked. */
   isAuthorized?: boolean
@@ -77,27 +98,37 @@ export interface Connection {
   to: End
   /** Default: TCP if there is a port, otherwise all. */
   protocol?: 'TCP' | 'UDP' | 'SCTP'
-  /** Without a port, the answer lists those that are allowed. */
+  /** The destination port. If omitted, the answer lists all allowed ports. */
   port?: number
 }
 
-/** A connection, and what is known about its origin. */
+/** A connection to evaluate, with information about the text that it was parsed from. */
 export interface ConnectionRequest extends Connection {
-  /** It is from a flow or an error. Anyone can forge such a text, so edits for it are limited. */
+  /**
+   * True if the connection was parsed from a flow log or an error. Such text can be forged, so `allow` restricts its
+   * edits.
+   */
   isPasted?: boolean
-  /** A policy of a cluster has dropped it, according to a flow. A timeout does not count. */
+  /** True if a flow log shows that a policy dropped the connection. A timeout does not count. */
   wasDenied?: boolean
-  /** It was inferred from an error that names no source. The answer states this among its assumptions. */
+  /**
+   * Set if the connection was inferred from an error that names no source. The answer lists this text among its
+   * assumptions.
+   */
   assumption?: string
 }
 
-/** What an address is to Cilium: the node of the pod at the other end, another node, or Cilium's proxy for routes. */
+/**
+ * The Cilium entity of an address: the node of the pod at the other end ('host'), another node ('remote-node'), or
+ * Cilium's ingress proxy ('ingress').
+ */
 export type Entity = 'host' | 'remote-node' | 'ingress'
 
 /**
- * Without a namespace, a name is that of a workload or Service in the files, or else in the namespace that they are
- * applied to. If it can be in several, the answer can depend on that. `podName` can also be the name of a workload, or
- * of a Service if no workload has it. A `service` without a namespace is in that of the source.
+ * One end of a connection. A name without a namespace resolves to a workload or Service in the files, and falls back to
+ * the namespace that the files are applied to. If it matches in several namespaces, the answer can be "depends".
+ * `podName` can also name a workload, or a Service if no workload has that name. A `service` without a namespace is in
+ * the source's namespace.
  */
 export type End =
   | { ip: string; entity?: Entity }
@@ -111,7 +142,7 @@ export type End =
  * listed capabilities. Otherwise the pod and the volume are looked up in the files by name.
  */
 export interface Mount {
-  /** The question only names `volume.driver`, so the pod and its volume are made up. */
+  /** True if the query only names `volume.driver`, so the pod and its volume are placeholders. */
   isPodAssumed?: boolean
   pod: {
     namespace: string
@@ -124,18 +155,18 @@ export interface Mount {
     seLinuxChangePolicy?: string
   }
   volume: {
-    /** The name in the pod's list. */
+    /** The volume's name in the pod's spec.volumes. */
     name: string
     /** "ephemeral": an inline volume; "persistent": PVC-backed. */
     type?: 'ephemeral' | 'persistent'
     driver?: string
     /**
-     * pvName, volumeHandle, fsType, accessModes, volumeMode, readOnly, volumeAttributes, mountOptions,
-     * nodePublishSecret.
+     * Optional fields: pvName, volumeHandle, fsType, accessModes, volumeMode, readOnly, volumeAttributes, mountOptions
+     * and nodePublishSecret.
      */
     [field: string]: unknown
   }
-  /** The default versions are those of the options. */
+  /** Component versions and settings. The versions default to the `kubernetesVersion` option. */
   cluster?: {
     apiserver?: string
     kubelet?: string
@@ -143,15 +174,16 @@ export interface Mount {
     /** Default: Warn. */
     fieldValidation?: 'Ignore' | 'Warn' | 'Strict'
   }
-  /** Whether the node has SELinux. Default: unknown, or false for a complete volume. */
+  /** Whether the node has SELinux. Default: unknown, or false if `volume.type` and `volume.driver` are set. */
   node?: { selinux: boolean }
   /** PUBLISH_UNPUBLISH_VOLUME, STAGE_UNSTAGE_VOLUME, VOLUME_MOUNT_GROUP. Default: unknown. */
   driverCapabilities?: string[]
 }
 
 /**
- * `main`: the index of the request that a kubectl command is for, if it is not the first one. `afterNotFound`: what the
- * command also sends if an object is missing. It needs no permission for these, so answers omit them.
+ * The parsed requests, or the parse error. `main` is the index of a kubectl command's primary request, and defaults to
+ * 0. `afterNotFound` has the extra requests that the command sends if an object is missing. The command needs no
+ * permission for them, so answers omit them.
  */
 export type ParsedRequest =
   | { requests: Request[]; main?: number; afterNotFound?: ApiRequest[] }
@@ -161,7 +193,7 @@ export interface RequestProblem {
   message: string
   /** The UTF-16 offset of the first invalid word in the text. */
   offset: number
-  /** The text is an error about an object that kube-apiserver rejects, and these places in the files cause it. */
+  /** If the text is a kube-apiserver error that rejects an object, the source locations that cause the error. */
   causes?: ErrorCause[]
 }
 

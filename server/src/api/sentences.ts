@@ -6,7 +6,7 @@ import { listVisibleRows, outlineAnswer, type StepRow } from './outline.ts'
 
 export interface Sentence {
   text: string
-  /** If the sentence says why an end denies a connection: the rule or policy that it is about. */
+  /** If the sentence explains why a side denies a connection, the step for the responsible rule or policy. */
   step?: TraceStep
 }
 
@@ -20,7 +20,7 @@ export function listSentences(explanation: Explanation): [Sentence, ...Sentence[
   return [withStep(explanation.reason), ...explanation.reasonNotes.map(withStep)]
 }
 
-/** The rule that the cause of a denial names, or else the first policy that isolates the pod. */
+/** Finds the rule that is responsible for a denial, or else the first policy that isolates the pod. */
 function findCauseStep(denyingEnd: StepRow): TraceStep {
   const steps = listVisibleRows(denyingEnd.children).map(({ step }) => step)
   const namedRule = steps.find(({ role, decides, denies }) => role === 'rule' && (decides || denies))

@@ -1,40 +1,43 @@
-/** A target that the user names, with the keys of the command line's options. Paths are like those of the files. */
+/**
+ * A user-defined target (a set of objects that are applied together). The keys match the command-line options, and
+ * paths have the same form as the files' paths.
+ */
 export interface TargetDefinition {
-  /** Default: its folder. */
+  /** The target's name. Default: its folder. */
   name?: string | undefined
-  /** A folder with a kustomization.yaml, or the folder of a cluster that Flux or Argo CD starts at. */
+  /** A folder with a kustomization.yaml, or the folder of a Flux or Argo CD entry point. */
   kustomize?: string | undefined
   /** The folder of a chart. */
   helm?: string | undefined
-  /** Files with values for the chart, the lowest first. */
+  /** The chart's values files, lowest precedence first. */
   values?: readonly string[] | undefined
   /** Arguments of Helm's --set: "web.replicas=2". */
   set?: readonly string[] | undefined
-  /** Default: the name that a question tells, or else that of the chart. */
+  /** The Helm release name. Default: inferred from the query, or else the chart's name. */
   release?: string | undefined
-  /** The namespace of objects that name none. Default: the one that a question tells. */
+  /** The namespace for objects that do not specify one. Default: inferred from the query. */
   namespace?: string | undefined
 }
 
-/** Objects that are applied together. */
+/** A summary of a target: a set of objects that are applied together. */
 export interface TargetSummary {
-  /** For the option `target`: "overlays/prod". */
+  /** The name to pass as the `target` option: "overlays/prod". */
   name: string
-  /** "output" is what kubectl or Helm prints for the command line. */
+  /** The kind of source. "output" means the output of kubectl or Helm, as read by the command line. */
   source: 'entry point' | 'kustomization' | 'chart' | 'files' | 'output'
-  /** Its folder or file. */
+  /** The target's folder or file. */
   path: string
-  /** The number of its objects that can matter to a problem or an answer. */
+  /** The number of the target's objects that are relevant to checks or queries. */
   objects: number
-  /** Such as "chart shop with values.yaml, release shop, namespace default". */
+  /** The assumptions made to build the target: "chart shop with values.yaml, release shop, namespace default". */
   assumptions: string[]
-  /** What it has that is not in the files, or cannot be built. */
+  /** Descriptions of the parts that are missing from the files or cannot be built. */
   gaps: string[]
-  /** `whichrule download` can close one of the gaps. */
+  /** Set if `whichrule download` can fetch at least one of the missing parts. */
   needsDownload?: true
 }
 
-/** Values that switch a policy, role or binding on, and so change an answer. */
+/** Chart values that change an answer by enabling a policy, role or binding. */
 export interface ValuesToggle {
   /** The chart's folder, or its name in .whichrule.yaml. */
   target: string
@@ -42,22 +45,25 @@ export interface ValuesToggle {
   set: readonly string[]
 }
 
-/** What every answer says about its targets. */
+/** The targets and assumptions that an answer is based on. */
 export interface AnswerProvenance {
   /** The names of the targets that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
   targets: string[]
-  /** kubectl's context, if the answer is only about a running cluster. */
+  /** The kubectl context, if the answer is based only on a live cluster. */
   context?: string
-  /** What the answer takes for granted: "chart shop with values.yaml, release blog, namespace blog". */
+  /** The answer's assumptions: "chart shop with values.yaml, release blog, namespace blog". */
   assumptions: string[]
-  /** What is disabled, and would change the answer: "With networkPolicy.enabled=true: denied". */
+  /**
+   * Additional notes, for example about disabled objects that would change the answer: "With
+   * networkPolicy.enabled=true: denied".
+   */
   notes: string[]
-  /** For a list: the names of the targets that it leaves out. A note then names both these and the listed ones. */
+  /** For a list, the names of the omitted targets. A note then names both the omitted and the listed targets. */
   notShown?: string[]
   /** The arguments of --set in `assumptions`: "rbac.create=true". */
   setValues?: string[]
-  /** The values of a chart that `notes` names. */
+  /** The chart toggles that `notes` mentions, in structured form. */
   toggles?: ValuesToggle[]
-  /** It has a gap that can matter, and that `whichrule download` can close. */
+  /** Set if the answer may depend on a remote source that `whichrule download` can fetch. */
   needsDownload?: true
 }

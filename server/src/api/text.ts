@@ -1,7 +1,7 @@
 export interface SourceText {
   uri: string
   text: string
-  /** For a chart in a .tgz file: its content. `text` is then empty. */
+  /** The binary content of a packaged chart (.tgz). `text` is then empty. */
   bytes?: Uint8Array | undefined
 }
 

@@ -11,25 +11,29 @@ import type { SourceText } from './text.ts'
 
 export interface WorkspaceOptions extends CheckOptions {
   /**
-   * What is deployed next to the plain files: [{ kustomize: 'overlays/prod' }]. Default: the entry points of Flux and Argo CD, or
-   * else all kustomizations and charts that no other one takes in.
+   * The targets to build in addition to the plain files: [{ kustomize: 'overlays/prod' }]. Default: the Flux and Argo
+   * CD entry points, and the kustomizations and charts that nothing else includes.
    */
   targets?: readonly TargetDefinition[] | undefined
-  /** Finds remote charts and resources that were downloaded. Without it, each of them is a gap. */
+  /** Looks up downloaded remote charts and resources. Without it, every remote source is reported as unread (a gap). */
   findDownload?: FindDownload | undefined
 }
 
-/** The options of one question. They override those of the workspace, whose `bucketPermission` applies to all. */
+/**
+ * The options of one query, which override the workspace's options. `bucketPermission` can only be set for the whole
+ * workspace.
+ */
 export type QuestionOptions<Options> = Omit<Options, 'bucketPermission'>
 
 /**
- * Files at one moment. Problems and answers are about what they deploy: what kustomize and Helm build from the kustomizations
- * and charts among them, and the other files as they are written. Lines and characters in ranges count from 0, in UTF-16 units.
+ * An immutable snapshot of files. Checks and queries evaluate the deployed objects: the output of kustomizations and
+ * charts, and all other files as written. Lines and characters in ranges are 0-based, and characters are UTF-16 code
+ * units.
  */
 export interface Workspace {
   /**
-   * Another workspace in which a file has this text; undefined removes the file. This one stays as it is, and both share what
-   * was read from the other files.
+   * Returns a new workspace in which a file has the given text, or is removed if `text` is undefined. The original
+   * workspace is unchanged, and both share cached results for the other files.
    *
    * @example
    * workspace.withFile('role.yaml', edited).explain('get pods -n shop --as alice')
@@ -37,7 +41,7 @@ export interface Workspace {
   withFile(uri: string, text: string | undefined): Workspace
 
   /**
-   * The targets, with what is assumed and what is not known about each.
+   * Lists the targets, each with its assumptions and unread sources.
    *
    * @example
    * workspace.targets().map(({ name }) => name) // ['overlays/dev', 'overlays/prod']
@@ -45,7 +49,8 @@ export interface Workspace {
   targets(): TargetSummary[]
 
   /**
-   * The problems, in the order of the files and of their lines. Invalid options are problems at the start of the first file.
+   * Returns the problems, ordered by file and line. Invalid options are reported as problems at the start of the first
+   * file.
    *
    * @example
    * workspace.check({ presets: ['security'] }).filter(({ severity }) => severity === 'error')
@@ -53,9 +58,10 @@ export interface Workspace {
   check(options?: QuestionOptions<CheckOptions>): Problem[]
 
   /**
-   * Which rule decides a request, and why not the others: an explanation for each audit policy, and one for RBAC, a connection or
-   * a mount. A text can be several requests (a kubectl command), whose explanations follow each other. If no policy applies, the
-   * list is empty. If the request is invalid, it is empty and has `problem`.
+   * Explains which rule decides a request, and why other rules do not. Returns one explanation per audit policy, and
+   * one for RBAC, a connection or a mount. A kubectl command can expand to several requests, whose explanations are
+   * concatenated. The list is empty if no policy applies. If the request is invalid, the list is empty and has a
+   * `problem` property.
    *
    * @example
    * const answers = workspace.explain('shop/web -> shop/db 5432')
@@ -64,7 +70,8 @@ export interface Workspace {
   explain(request: Request | string, options?: QuestionOptions<ExplainOptions>): Explanations
 
   /**
-   * The edits that allow requests that are denied, the best first. Several requests are allowed by one edit.
+   * Finds edits that allow denied requests, best first. Several requests are combined into one edit. The workspace is
+   * not changed. If a request is invalid, the result has no edits and `problem` says why.
    *
    * @example
    * const [best] = workspace.allow('list pods -n shop --as alice').edits
@@ -73,7 +80,8 @@ export interface Workspace {
   allow(requests: Request | string | readonly (Request | string)[], options?: QuestionOptions<AllowOptions>): Allowance
 
   /**
-   * What a user can do, with the lines that allow it. If targets differ, it is the longest list, and `dependsOn` says so.
+   * Lists a user's permissions, each with its source location. If alternative targets differ, their lists are merged,
+   * `onlyIn` marks the entries that only some targets have, and `dependsOn` mentions the difference.
    *
    * @example
    * workspace.permissions({ user: 'alice', groups: ['developers'] }).permissions
@@ -81,8 +89,8 @@ export interface Workspace {
   permissions(who: Who, options?: QuestionOptions<ExplainOptions>): Permissions
 
   /**
-   * Who can send a request. Its user is ignored, and of a kubectl command the main request is used. If it is invalid or not one
-   * to the API server, the lists are empty and `problem` says why.
+   * Lists the subjects that can send a request. The request's own user is ignored. For a kubectl command, the main
+   * request is used. If the input is invalid or not an API request, the lists are empty and `problem` says why.
    *
    * @example
    * workspace.whoMay('get secrets db -n shop').holders
@@ -90,8 +98,8 @@ export interface Workspace {
   whoMay(request: ApiRequest | string, options?: QuestionOptions<ExplainOptions>): HoldersResult
 
   /**
-   * The connections that are allowed between workloads, with the policies and rules that decide. If `workload` names none,
-   * `inScope` is 0.
+   * Computes the allowed connections between workloads, with the deciding policies and rules. If `workload` matches
+   * nothing, `inScope` is 0.
    *
    * @example
    * workspace.reach({ workload: 'shop/*' }).ends
@@ -99,7 +107,8 @@ export interface Workspace {
   reach(options?: QuestionOptions<ReachOptions>): Reach
 
   /**
-   * What these files open and close, compared with an earlier version of all of them. A file that `baseline` lacks is new.
+   * Computes the access that these files open and close compared with `baseline`. The baseline must be the complete
+   * earlier version, because any file that it lacks counts as new.
    *
    * @example
    * workspace.diff([{ uri: 'role.yaml', text: committed }]).permissions.filter(({ danger }) => danger)

@@ -32,10 +32,15 @@ const MANIFEST = new RegExp(
   'i',
 )
 
-/** These have no objects, but can decide what is deployed: values, "envs" of a generator, and what Flux ignores. */
+/**
+ * Matches files that can affect what is deployed without containing objects: Helm values, a generator's "envs", and
+ * Flux's .sourceignore.
+ */
 export const mayBeDataFile = (name: string): boolean => /\.ya?ml$|\w\.env$|\.sourceignore$/i.test(name)
 
-/** The files that are read in a folder: also JSON, templates with the usual second extension, and definitions of Helm. */
+/**
+ * Checks whether a folder scan reads the file: YAML, JSON, templates such as ".yaml.j2", Helm's ".tpl", and data files.
+ */
 export const isManifestFileName = (name: string): boolean => MANIFEST.test(name) || mayBeDataFile(name)
 
 const MANIFEST_PATTERNS = ['*.yaml', '*.yml', '*.json'].flatMap(pattern => [

@@ -117,7 +117,10 @@ function isMember(character: string, [, name, low = '', high = low]: RegExpMatch
   return character === withoutEscape(low) || (withoutEscape(low) < character && character <= withoutEscape(high))
 }
 
-/** After a mismatch, only the latest wildcard takes one more item. Going back to earlier wildcards cannot help. */
+/**
+ * Matches a glob against all items. On a mismatch, it backtracks only to the latest wildcard, because earlier wildcards
+ * cannot help.
+ */
 function matchesAll<Item>(glob: Glob<Item>, items: readonly Item[]): boolean {
   let wildcard: { next: number; end: number } | undefined
   let next = 0

@@ -1,4 +1,4 @@
-/** The things with equal keys, in their order; what Map.groupBy does in newer engines. */
+/** Groups items by key and preserves their order, like `Map.groupBy` in newer engines. */
 export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>()
   for (const item of items) {

@@ -4,15 +4,18 @@ const PARAMETER_VALUE = /([?&](?!(?:ref|version|timeout|submodules)=)[\w.-]+=)[^
 /** The last "@", apart from that of an OCI digest, and the text before it. */
 const UP_TO_LAST_AT = /^.*@(?!sha256:)/s
 
-/** Text without a colon has no password. These are "cdn.example.com/app@" in a URL, and "git@" in an SSH address. */
+/**
+ * Matches text before an "@" that is not a login: "cdn.example.com/app@" in a URL, or "git@" in an SSH address. Neither
+ * has a colon, so neither has a password.
+ */
 const WITHOUT_LOGIN = { url: /^[\w-]+\.[\w.-]+\/[^:]*$/, other: /^[^:]*$/ }
 
 /** A URL parser ends the host at these characters, so it would take the start of such a login for the host. */
 const END_OF_HOST = /[\s/\\?#]/
 
 /**
- * Splits a text at its possible login, which is everything from the first "://" to the last "@". People do not encode
- * passwords, so no character ends one earlier.
+ * Splits a text around its possible login, which is everything from the first "://" to the last "@". Passwords are
+ * often not URL-encoded, so they can contain any delimiter.
  */
 function splitAtLogin(text: string): { before: string; login: string; after: string } {
   const head = UP_TO_LAST_AT.exec(text)?.[0] ?? ''
@@ -29,7 +32,10 @@ export function hasAmbiguousLogin(url: string): boolean {
   return END_OF_HOST.test(login) || hideParameters(login) !== login
 }
 
-/** Removes logins and tokens from an address or a message. "***" marks removed text that may be something else. */
+/**
+ * Removes logins and tokens from a URL or a message. Leaves "***" where the removed text may not have been a
+ * credential.
+ */
 export function hideCredentials(text: string): string {
   const { before, login, after } = splitAtLogin(text)
   // The "@" can be in the value of a parameter, which then continues after it.

@@ -1,36 +1,40 @@
 /**
- * The limits on the size of input and output. Hostile input may be slow, but it must not hang or exhaust memory, so its size
- * is limited where it enters. Limits that copy Go or Kubernetes, guard a recursion or only affect layout are next to their code.
+ * Shared limits on the size of input and output. Hostile input may be slow, but must not cause a hang or exhaust
+ * memory. This list is not complete: many other limits, such as search cutoffs, recursion guards and limits copied from
+ * Go or Kubernetes, are defined next to their code.
  */
 
-/** Above these, something is not read or not checked, and a problem or an answer says so. */
+/** Input above these limits is not read or not checked, and a diagnostic or the answer reports that. */
 export const INPUT_LIMITS = {
   /** The objects that all kustomizations build together. Each level of kustomizations can double them. */
   builtObjects: 300_000,
-  /** The levels of kustomizations that take in each other, or of applications that apply each other. */
+  /** The nesting depth of kustomizations, or of applications that apply other applications. */
   kustomizationDepth: 50,
-  /** How often kustomizations rename one object. Components that take in each other can double that with each level. */
+  /** How often kustomizations rename one object. Nested components can double the count at each level. */
   renamings: 200,
   /** The levels of Lists in Lists. Each item has its whole path, so memory grows with the items times the levels. */
   listDepth: 20,
   /** The Kustomizations, HelmReleases and Applications that all entry points reach. Each can apply many others. */
   applications: 10_000,
-  /** The characters that the variables of Flux add to one object, or of a text that a replacement writes. More are unknown. */
+  /**
+   * The characters that Flux substitution adds to one object, or that a kustomize replacement writes. Longer results
+   * are treated as unknown.
+   */
   substitutedLength: 100_000,
   /**
-   * One rendering of a Helm chart. A step is an action, an item or 16 characters, and all of them take about a second. `depth`
-   * is that of templates that include each other.
+   * Limits for one rendering of a Helm chart. A step is an action, an item or 16 characters, and the full budget takes
+   * about a second. `depth` is the nesting depth of includes.
    */
   chart: { steps: 5_000_000, depth: 200, subcharts: 500, patternLength: 2_000 },
   /**
-   * The steps of one search for the values that switch objects on: about two seconds. That for the accounts of a chart with
-   * large subcharts took 5 million, and that for the policies of Loki 9 million.
+   * The steps of one search for Helm values that enable objects: about two seconds. Finding the service accounts of a
+   * chart with large subcharts took 5 million steps, and finding Loki's policies took 9 million.
    */
   valueSearchSteps: 10_000_000,
   /**
-   * All charts, releases and archives of a repository together: a base, and more for each byte of its files. `output`
-   * counts about the values in what templates print and in the files of archives, each of which takes up to 400 bytes of memory. `archiveBytes` is
-   * the size of one archive, and `unpackedBytes` that of the content of all.
+   * The budget for all charts, releases and archives of a repository: `base`, plus `perByte` for each byte of its
+   * files. `output` approximates the YAML nodes in rendered output and archived files, each of which takes up to 400
+   * bytes of memory. `archiveBytes` limits one archive, and `unpackedBytes` the content of all archives.
    */
   charts: {
     steps: { base: 10_000_000, perByte: 100 },
@@ -39,10 +43,10 @@ export const INPUT_LIMITS = {
     archiveBytes: 50_000_000,
   },
   /**
-   * One run of `whichrule download`. A server can invent further sources in each answer. `seconds` is for one run of Helm,
-   * kubectl or Git, and `bytes` and `files` are for one source after it is unpacked. Of a Git repository, larger files than
-   * `generatorInputBytes` are only kept if they are manifests or in a chart. `totalBytes` is for all sources together, where
-   * each file adds `bytesPerFile`. `messageBytes` is for what a program prints to standard error.
+   * Limits for one run of `whichrule download`, where each downloaded source can refer to further sources. `seconds`
+   * applies to one Helm, kubectl or Git process, and `messageBytes` to its standard error. `bytes` and `files` apply to
+   * one unpacked source. `totalBytes` applies to all sources, with an overhead of `bytesPerFile`. Git files above
+   * `generatorInputBytes` are only kept if they are manifests or part of a chart.
    */
   download: {
     rounds: 10,
@@ -56,11 +60,12 @@ export const INPUT_LIMITS = {
     messageBytes: 1_000_000,
     generatorInputBytes: 100_000,
   },
-  /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. Also the values
-   * that are tried for one changed line of a chart, the renderings that a diff compares for one chart, and the labels that
-   * are tried on a namespace that no file has. */
+  /**
+   * The variants that one search tries: template branches or optional policy files for an answer, values for a changed
+   * chart line, renderings of a chart in a diff, and labels for a namespace that no file defines.
+   */
   alternatives: 64,
-  /** The clusters that are asked for one request. Independent choices between targets multiply. */
+  /** The clusters in which one request is evaluated. Independent choices between targets multiply. */
   clusters: 256,
   /** The rules that all aggregated ClusterRoles collect, and the levels of such roles. Each can select all the others. */
   aggregation: { rules: 2_000_000, depth: 100 },
@@ -81,18 +86,26 @@ export const INPUT_LIMITS = {
   auditLog: { lineBytes: 64_000_000, differentEvents: 100_000 },
   /** The pairs of ends in a list of connections. More do not fit into memory, or into the longest JavaScript string. */
   reachPairs: 2_000_000,
+  /**
+   * The pairs of an address range and a rule that matches it, for one pod in a list of connections. Each pair takes about
+   * 1 KB, so 1,500 rules with overlapping ranges would take over 2 GB.
+   */
+  reachAddressMatches: 100_000,
   /** The bytes of a file that is found in a folder. */
   foundFileBytes: 50_000_000,
-  /** The characters of a changed file without the words of a manifest, which a diff parses to be sure. */
+  /**
+   * The characters of a changed file without manifest keywords that a diff still parses, to confirm that it has no
+   * objects.
+   */
   changedFileLength: 10_000_000,
   /** The characters of all files that the command line finds in folders. Most are only kept as text. */
   foundFilesLength: 500_000_000,
   /**
-   * What people write by hand: .whichrule.yaml, a kustomization above a named file, a pasted request, or a manifest
-   * without apiVersion. Larger files are also not read from Git in advance.
+   * The bytes of handwritten input: .whichrule.yaml, a kustomization above a named file, a pasted request, or a
+   * manifest without apiVersion. Larger files are also not prefetched from Git.
    */
   smallFileBytes: 1_000_000,
-  /** The bytes of a file that the user names, and of the output of a program. */
+  /** The bytes of a file that the user names, or of a subprocess's output. */
   namedFileBytes: 256_000_000,
   /** The characters of all manifests in folders, without charts and large schemas. Each takes 40 to 80 bytes of memory. */
   manifestsLength: 20_000_000,
@@ -100,7 +113,10 @@ export const INPUT_LIMITS = {
   chartFilesLength: 200_000_000,
   /** The files that an editor finds in its folders. */
   workspaceFiles: 20_000,
-  /** The values of an object that rules run on, as `sizeOf` counts them. An audit policy with 2,000 rules has 43,000. */
+  /**
+   * The size of an object that rules run on, as `countExpandedValues` measures it. An audit policy with 2,000 rules has
+   * 43,000.
+   */
   objectValues: 50_000,
   /** The problems of one document. Each takes memory, and a generated List can have millions. */
   documentProblems: 50_000,
@@ -110,11 +126,11 @@ export const INPUT_LIMITS = {
   commandObjects: 500,
   /** The patterns that the braces of a glob expand to. Each pair of braces can double them. */
   globAlternatives: 256,
-  /** How often a text is read again to try fixes. Fixes that overlap need a round each. */
+  /** How often a file is reparsed to apply fixes. Overlapping fixes need one round each. */
   fixRounds: 100,
 } as const
 
-/** These only shorten what people read. A shortened list says how much is left out. */
+/** Limits that only affect presentation. A shortened list says how many items are omitted. */
 export const DISPLAY_LIMITS = {
   /** The steps of one answer in an editor. */
   steps: 1_000,
@@ -140,7 +156,7 @@ export const DISPLAY_LIMITS = {
   entries: 1_000,
   /** The columns of a table. A wider one becomes a list. */
   columns: 16,
-  /** The workloads whose lines can be followed in a picture. An editor's page shows more of them as a list. */
+  /** The most workloads for which a connection diagram stays readable. Above that, the editor shows a list. */
   picturedWorkloads: 6,
   /** What a picture of connections shows. */
   picture: { nodes: 32, edges: 64 },

@@ -1,37 +1,38 @@
 /** Caches the results of a function, because the same strings appear many times in policies with thousands of rules. */
-export function memoize<Question, Answer>(ask: (question: Question) => Answer): (question: Question) => Answer {
-  const answers = new Map<Question, Answer>()
-  return question => {
-    const known = answers.get(question)
-    if (known !== undefined || answers.has(question)) return known as Answer
-    const answer = ask(question)
-    answers.set(question, answer)
+export function memoize<Key, Answer>(compute: (key: Key) => Answer): (key: Key) => Answer {
+  const cache = new Map<Key, Answer>()
+  return key => {
+    const known = cache.get(key)
+    if (known !== undefined || cache.has(key)) return known as Answer
+    const answer = compute(key)
+    cache.set(key, answer)
     return answer
   }
 }
 
-/** The same for any number of different questions: only the last results are kept. Most requests name up to three namespaces. */
-export function memoizeLast<Answer>(ask: (question: string) => Answer, kept = 4): (question: string) => Answer {
-  const answers = new Map<string, Answer>()
-  return question => {
-    const answer = answers.get(question) ?? ask(question)
-    answers.delete(question)
-    answers.set(question, answer)
-    if (answers.size > kept) answers.delete(answers.keys().next().value as string)
+/**
+ * Like `memoize`, with an LRU cache of `kept` entries, for unbounded sets of keys. The default fits most requests,
+ * which name up to three namespaces.
+ */
+export function memoizeLast<Answer>(compute: (key: string) => Answer, kept = 4): (key: string) => Answer {
+  const cache = new Map<string, Answer>()
+  return key => {
+    const answer = cache.get(key) ?? compute(key)
+    cache.delete(key)
+    cache.set(key, answer)
+    if (cache.size > kept) cache.delete(cache.keys().next().value as string)
     return answer
   }
 }
 
-/** The same for objects, whose results are forgotten together with them. */
-export function memoizeByObject<Question extends object, Answer>(
-  ask: (question: Question) => Answer,
-): (question: Question) => Answer {
-  const answers = new WeakMap<Question, { answer: Answer }>()
-  return question => {
-    const known = answers.get(question)
+/** Like `memoize`, with a WeakMap, so that a result is garbage-collected with its key. */
+export function memoizeByObject<Key extends object, Answer>(compute: (key: Key) => Answer): (key: Key) => Answer {
+  const cache = new WeakMap<Key, { answer: Answer }>()
+  return key => {
+    const known = cache.get(key)
     if (known) return known.answer
-    const answer = ask(question)
-    answers.set(question, { answer })
+    const answer = compute(key)
+    cache.set(key, { answer })
     return answer
   }
 }
@@ -45,7 +46,10 @@ export function once<T>(make: () => T): () => T {
   }
 }
 
-/** Computes each value from a subject once. The functions must not depend on anything else. */
+/**
+ * Returns a `memo(work)` function that calls `work` with the arguments given here, and caches the result by the
+ * identity of `work`. `work` must depend only on these arguments.
+ */
 export function createMemo<Subject extends unknown[]>(...subject: Subject): <T>(work: (...subject: Subject) => T) => T {
   let known: Map<unknown, unknown> | undefined
   return <T>(work: (...subject: Subject) => T): T => {

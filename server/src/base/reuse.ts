@@ -1,7 +1,7 @@
 /** Returns the last value with this key if it was made from the same inputs, which are compared by identity. */
 export type Reuse = <T>(key: string, inputs: readonly unknown[], make: () => T) => T
 
-/** For values that outlive an edit if it does not touch their inputs. */
+/** Creates a cache whose values survive an edit as long as their inputs are unchanged. */
 export function createReuse(): Reuse {
   const last = new Map<string, { inputs: readonly unknown[]; value: unknown }>()
   return <T>(key: string, inputs: readonly unknown[], make: () => T): T => {

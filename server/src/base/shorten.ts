@@ -1,10 +1,10 @@
-/** How the items of a tree contain others. */
+/** Tells `shortenTree` how to read and replace an item's children. */
 export interface TreeShape<T> {
   below(item: T): readonly T[] | undefined
   withBelow(item: T, below: T[]): T
-  /** The item at the end of a list for those that it leaves out. There is at least one. */
+  /** Creates the summary item that replaces the omitted items. `left` is never empty. */
   rest(left: readonly T[]): T
-  /** Whether an item is left out only after the others of its list. */
+  /** Whether an item is kept in preference to its siblings. */
   matters?(item: T): boolean
 }
 
@@ -31,7 +31,7 @@ export function shortenTree<T>(items: readonly T[], most: number, shape: TreeSha
   return shortened(items)
 }
 
-/** As many items of a list, in their order. */
+/** Selects up to `longest` items in their original order, and prefers the items for which `matters` is true. */
 function kept<T>(list: readonly T[], longest: number, { matters = () => false }: TreeShape<T>): readonly T[] {
   if (list.length <= longest) return list
   const first = new Set(list.filter(matters).slice(0, longest))

@@ -9,7 +9,7 @@ export function runSync<T>(steps: Task<T>): T {
   }
 }
 
-/** For a value that is known already. */
+/** Wraps a known value as a task, like `Promise.resolve`. */
 export function* completedTask<T>(value: T): Task<T> {
   yield
   return value
@@ -35,7 +35,7 @@ export function* mapTask<T, U>(items: Iterable<T>, work: (item: T) => Task<U>): 
   return results
 }
 
-/** Does the work once for all callers. If one is canceled, the next one continues where it stopped. */
+/** Memoizes a task for all callers. If a caller is canceled, the next caller resumes the work. */
 export function onceTask<T>(start: () => Task<T>): () => Task<T> {
   let steps: Task<T> | undefined
   let last: ReturnType<Task<T>['next']> | undefined

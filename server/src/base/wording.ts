@@ -39,7 +39,7 @@ export function wrapWords(text: string, length: number): string[] {
   return lines
 }
 
-/** Ascending indexes as people count: "4", "4 to 13", "4, 6 and 9 to 12". */
+/** Formats ascending 0-based indexes as 1-based ranges: "4", "4 to 13", "4, 6 and 9 to 12". */
 export function formatIndexRanges(indexes: readonly number[]): string {
   const runs: { from: number; to: number }[] = []
   for (const index of indexes) {
@@ -70,13 +70,13 @@ export const withoutPeriod = (sentence: string): string => sentence.replace(/\.$
 export const formatMore = (count: number, noun?: string): string =>
   noun === undefined ? `${count} more` : formatQuantity(count, `more ${noun}`)
 
-/** When a list is too long to read, and what is left of it. */
+/** Controls when a list is truncated, and to how many items. */
 export interface ListLimit {
-  /** A list with this many items is complete. */
+  /** The longest list that is shown in full. */
   most: number
   /** The items that a longer list keeps. Default: `most`. */
   kept?: number
-  /** What one item is called, if the sentence does not tell. */
+  /** The noun after the count, as in "5 more rules". */
   noun?: string | undefined
 }
 

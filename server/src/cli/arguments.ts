@@ -44,7 +44,7 @@ export function tokenize(args: readonly string[], options: Options): Token[] {
   })
 }
 
-/** The words that give this token again. */
+/** Converts a token back to command-line arguments. */
 export function wordsOfToken(token: Token): string[] {
   if (token.kind !== 'option') return [token.value]
   const { spelling, value, isInline } = token
@@ -52,11 +52,11 @@ export function wordsOfToken(token: Token): string[] {
   return isInline ? [`${spelling}=${value}`] : [spelling, value]
 }
 
-/** The values that one use of an option gives. */
+/** Splits "a,b" into two values if the option is repeatable and has fixed choices. Other values can contain commas. */
 export const splitOptionValue = ({ multiple, choices }: Option, value: string): string[] =>
   multiple && choices ? value.split(',') : [value]
 
-/** Collects the values of tokens that have no mistakes. */
+/** Collects option values and positionals from tokens that have already been validated. */
 export function collectArguments<T extends Options>(tokens: readonly Token[]): CliArguments<T> {
   const values: Record<string, string | string[] | boolean> = {}
   const lists: Record<string, string[]> = {}

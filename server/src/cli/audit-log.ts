@@ -27,6 +27,7 @@ export async function readAuditLogs(
   return log
 }
 
+/** Streams a file or pipe, and shows how much has been read. Calls `onEmpty` if it had no data. */
 async function* withProgress(file: string, terminal: Terminal, onEmpty: () => void): AsyncGenerator<Uint8Array> {
   const descriptor = parseFileDescriptor(file) ?? openRegularFile(resolve(terminal.cwd, file))
   const { size } = fstatSync(descriptor)

@@ -4,5 +4,8 @@ import { downloadCacheFolder, openDownloadCache } from '../node/download/cache.t
 
 const openOnce = memoize((folder: string) => openDownloadCache(folder))
 
-/** Always the same function, because only snapshots with the same one share their parsed charts. */
+/**
+ * Opens the download cache. The result is memoized, because snapshots only share parsed charts if they have the same
+ * lookup function.
+ */
 export const openUserCache = (): FindDownload => openOnce(downloadCacheFolder())

@@ -7,10 +7,10 @@ import { findUnreportedSyntaxErrors } from './named-syntax.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Each batch looks at the list of all files, so their number must not grow with that list. */
+/** Each batch scans the whole file list, so a fixed batch count avoids quadratic time. */
 const BATCHES = 100
 
-/** The problems of a group's files. They are checked in batches, so that the terminal can count them. */
+/** Checks a group's files, in batches so that progress can be shown. */
 export function checkGroupFiles(opened: OpenGroup, terminal: Pick<Terminal, 'progress'>): Problem[] {
   const { snapshot, group, options, target } = opened
   const files = [...snapshot.files.values()].filter(file => !group.unchecked.has(file))
@@ -26,7 +26,7 @@ export function checkGroupFiles(opened: OpenGroup, terminal: Pick<Terminal, 'pro
     const batch = new Set(files.slice(start, start + batchSize))
     const problems = checkSnapshot(snapshot, { ...options, target }, { isChecked: file => batch.has(file), isNamed })
     const syntaxErrors = [...batch].filter(isNamed).flatMap(file => findUnreportedSyntaxErrors(file, problems, options))
-    // Each batch reports the problems of the options at its first file.
+    // Every batch reports invalid options, so the duplicates are dropped.
     problemsOfBatches.push(start === 0 ? problems : problems.filter(({ kind }) => kind !== 'config'), syntaxErrors)
   }
   terminal.progress('')

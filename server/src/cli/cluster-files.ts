@@ -1,4 +1,7 @@
-/** The files that a cluster of Flux or Argo CD reaches. Its paths start at the top of the repository, so all of that is searched. */
+/**
+ * Finds the files that a Flux or Argo CD entry point deploys. Its paths are relative to the repository root, so the
+ * whole repository is searched.
+ */
 
 import { existsSync } from 'node:fs'
 import { posix, resolve } from 'node:path'
@@ -12,17 +15,20 @@ import { toReleaseOptions } from '../workspace/charts/chart-target.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
 import { getDownloads } from '../workspace/downloads.ts'
 import { findEntryPoints } from '../workspace/gitops/entry-points.ts'
-import { foldersAround } from '../workspace/gitops/repository.ts'
+import { listAncestorFolders } from '../workspace/gitops/repository.ts'
 import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { readProject } from '../workspace/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { openUserCache } from './cache.ts'
 import { findOtherKustomizeFiles } from './kustomize-files.ts'
 
-/** The nearest folder with .git, up to the current one. Outside of the current folder, there has to be one. */
+/**
+ * Finds the nearest ancestor with .git. The fallback is the current folder, or `folder` itself if it is outside of the
+ * current folder.
+ */
 function repositoryAround(folder: string, cwd: string): string {
   const isOutside = folder.split('/')[0] === '..' || posix.isAbsolute(folder)
-  const around = foldersAround(`${folder}/.`).filter(ancestor => !isOutside || ancestor !== '')
+  const around = listAncestorFolders(`${folder}/.`).filter(ancestor => !isOutside || ancestor !== '')
   return around.find(ancestor => existsSync(resolve(cwd, ancestor, '.git'))) ?? (isOutside ? folder : '')
 }
 
@@ -30,14 +36,17 @@ const withObjects = memoizeByObject((file: SourceFile) =>
   file.unreadReason === undefined ? fileOfText({ uri: file.uri, text: file.text() }) : file,
 )
 
-/** undefined if no entry point starts in the folder. The `others` have no objects, and only show which paths exist. */
+/**
+ * Returns the manifests that the entry points in the target's folder reach, or undefined if it has no entry point.
+ * `others` are loaded without objects, as chart files or to show which paths exist.
+ */
 export function findEntryPointFiles(definition: TargetDefinition, reader: ChartReader, cwd: string) {
   const repositoryFiles = reader.filesIn(repositoryAround(definition.kustomize ?? '', cwd))
   const charts = new Set(repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? resolvePath(path, '..') : [])))
   const kustomizeFiles = findOtherKustomizeFiles(repositoryFiles, file => file.text())
   const isManifest = (file: SourceFile) => isManifestFileName(file.path) || kustomizeFiles.has(file)
   const files = repositoryFiles.filter(
-    file => isManifest(file) || foldersAround(file.path).some(folder => charts.has(folder)),
+    file => isManifest(file) || listAncestorFolders(file.path).some(folder => charts.has(folder)),
   )
   const project = readProject(
     files.map(file => (isManifest(file) ? withObjects(file) : file)),

@@ -37,10 +37,10 @@ export class CommandError extends Error {
   }
 }
 
-/** An input does not exist. In one of two versions, that is a change and not a mistake. */
+/** An input does not exist. In a diff, an input that only one version lacks is a change, not an error. */
 export class MissingError extends CommandError {}
 
-/** Gets an input as the user has typed it. If it returns, the input is left out. */
+/** Handles a missing input, given as the user typed it. Unless the handler throws, the input is skipped. */
 export type OnMissing = (input: string, error: MissingError) => void
 
 export function unlessMissing<T>(input: string, find: () => T[], onMissing: OnMissing | undefined): T[] {

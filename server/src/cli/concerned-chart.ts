@@ -1,4 +1,4 @@
-/** --set, --values and --release without --helm are for the chart that the question is about. */
+/** Infers --helm from the query when --set, --values or --release is given without it. */
 
 import { formatShortList, unquoted } from '../analyzers/quoting.ts'
 import { runSync } from '../base/task.ts'
@@ -14,12 +14,15 @@ import type { Terminal } from './terminal.ts'
 
 interface ChartQuestion {
   paths: readonly string[]
-  /** The texts of the requests. Without any, each chart is concerned. */
+  /** The request texts. If there are none, every chart is a candidate. */
   request: readonly string[]
   given: Parameters<typeof openFileGroup>[1]
 }
 
-/** The options with --helm, and the paths to read. Throws if the question is about no chart, or about several. */
+/**
+ * Returns the options with the inferred --helm, and the paths to read. Throws unless the query concerns exactly one
+ * chart.
+ */
 export async function withConcernedChart<Values extends TargetValues>(
   values: Values,
   { paths, request, given }: ChartQuestion,

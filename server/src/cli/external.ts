@@ -1,4 +1,4 @@
-/** The targets that another program prints. Each becomes a file. */
+/** Runs kubectl or Helm for --external and --context. Their output is modeled as a virtual file. */
 
 import { resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
@@ -36,7 +36,10 @@ export async function readExternalTarget(
   }
 }
 
-/** kubectl and Helm follow any link and any base. */
+/**
+ * Throws if the target uses a file that may not be read. This is checked first, because kubectl and Helm follow any
+ * link and any base.
+ */
 function requireInside(target: NamedTarget, reader: ChartReader, cwd: string): void {
   const { outside, helm, kustomize = '', values = [] } = target
   const refuse = (uri: string, reason: string) =>
@@ -49,6 +52,7 @@ function requireInside(target: NamedTarget, reader: ChartReader, cwd: string): v
   for (const { uri, unreadReason } of files) if (unreadReason !== undefined) throw refuse(uri, unreadReason)
 }
 
+/** Runs `kubectl kustomize` or `helm template`, or reads the live cluster, and returns the output as a virtual file. */
 async function run(
   target: Target,
   options: CheckOptions,

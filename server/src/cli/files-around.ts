@@ -1,4 +1,7 @@
-/** What is read next to the files that PATH names, because their objects cannot be understood without it. */
+/**
+ * Finds the kustomizations and charts that enclose the files in PATH. They are loaded as context, to interpret patches
+ * and templates.
+ */
 
 import { posix, resolve } from 'node:path'
 import { distinctBy } from '../base/distinct-by.ts'
@@ -55,7 +58,10 @@ function kustomizationNamesIn(tree: FileTree, folder: string): string[] {
 
 const isTop = (folder: string): boolean => folder === '.' || posix.basename(folder) === '..' || posix.isAbsolute(folder)
 
-/** All files of the charts that these belong to. `inPath` are those of the charts in a folder that PATH names. */
+/**
+ * Lists all files of the charts that contain any of `files`. `inPath` has only the files of charts that are inside a
+ * PATH folder.
+ */
 export function findEnclosingChartFiles(files: readonly InputFile[], reader: ChartReader, cwd: string) {
   const isChart = memoize((folder: string) => isFileAt(reader.tree, resolve(cwd, folder, CHART_FILE)))
   const onDisk = files.filter(({ path }) => path !== undefined)

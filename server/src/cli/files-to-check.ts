@@ -34,7 +34,7 @@ export interface FilesToCheck {
   groups: FileGroup[]
   /** Each PATH, as an absolute path. */
   paths: string[]
-  /** It reads further files within the same boundary. */
+  /** Reads further files, with the same restrictions on paths. */
   reader: ChartReader
   /** The files that a configuration or --exclude ignores. */
   ignored: InputFile[]
@@ -43,13 +43,16 @@ export interface FilesToCheck {
 }
 
 interface FilesQuestion extends ClusterQuestion {
-  /** A role can be in question, so the Go files with markers are read too. */
+  /** Also read Go files with kubebuilder markers, because the command may look at roles. */
   needsMarkers?: boolean
   /** Patterns like those of `ignore` in a configuration, relative to the current folder. */
   exclude?: readonly string[] | undefined
 }
 
-/** Reads all readable files that the command line names, those of its targets, and what it asks kubectl or Helm for. */
+/**
+ * Loads a command's input: the files in PATH, the files of its targets, and any output of kubectl or Helm. Groups the
+ * files by the .whichrule.yaml that applies to them.
+ */
 export async function readFilesToCheck(
   words: readonly string[],
   terminal: Terminal,
@@ -120,9 +123,9 @@ export async function readFilesToCheck(
     const files = texts.get(config) ?? []
     const group =
       targets.length > external.length || values.external
-        ? withNamed({ config, files }, namedBy.get(config) ?? [])
-        : await withConfigured(
-            withFound({ config, files }, inputs.get(config) ?? [], reader, cwd),
+        ? withOptionTargets({ config, files }, namedBy.get(config) ?? [])
+        : await withConfiguredTargets(
+            withEnclosingFiles({ config, files }, inputs.get(config) ?? [], reader, cwd),
             reader,
             terminal,
             onMissing,
@@ -163,7 +166,10 @@ const folderOf = ({ helm, kustomize }: NamedTarget): string => helm ?? kustomize
 
 type Files = { config: ConfigFile | undefined; files: readonly TextFile[] }
 
-/** A template can have any extension. Manifests that are not among the files are ignored or too large. */
+/**
+ * Finds chart templates without a manifest extension, such as _helpers.tpl. Templates with such an extension are
+ * already inputs, unless they are ignored or too large.
+ */
 function otherTemplatesIn(files: readonly SourceFile[], knownFiles: readonly { uri: string }[]): Set<SourceFile> {
   const folders = knownFiles
     .filter(({ uri }) => isChartFile(uri))
@@ -177,8 +183,8 @@ function withUnread(group: FileGroup, unread: readonly SourceFile[]): FileGroup 
   return { ...group, around: [...group.around, ...added], unchecked: new Set([...group.unchecked, ...added]) }
 }
 
-/** With the targets of the options. */
-function withNamed(group: Files, named: readonly TargetFiles[]): FileGroup {
+/** Completes a group with the targets from the command-line options, and the files that they need. */
+function withOptionTargets(group: Files, named: readonly TargetFiles[]): FileGroup {
   const needed = named.flatMap(({ others }) => others)
   const around = findMissingFiles(group.files, needed)
   const values = named.flatMap(({ definition }) => definition.values ?? [])
@@ -188,8 +194,8 @@ function withNamed(group: Files, named: readonly TargetFiles[]): FileGroup {
   return { ...group, around, unchecked: new Set(unchecked), definitions: named.map(({ definition }) => definition) }
 }
 
-/** With the charts and kustomizations that the files belong to. */
-function withFound(group: Files, inputs: readonly InputFile[], reader: ChartReader, cwd: string): FileGroup {
+/** Completes a group with the charts and kustomizations that enclose its files. */
+function withEnclosingFiles(group: Files, inputs: readonly InputFile[], reader: ChartReader, cwd: string): FileGroup {
   const charts = findEnclosingChartFiles(inputs, reader, cwd)
   const around = findMissingFiles(group.files, [
     ...findEnclosingKustomizations(reader, group.files, cwd),
@@ -199,8 +205,11 @@ function withFound(group: Files, inputs: readonly InputFile[], reader: ChartRead
   return { ...group, around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
 }
 
-/** With those targets of the configuration that are built from one of the files. If there are none, the search remains. */
-async function withConfigured(
+/**
+ * Adds the targets from .whichrule.yaml that use any of the group's files, and loads their remaining files. If no
+ * target does, automatic discovery stays in effect.
+ */
+async function withConfiguredTargets(
   searchedGroup: FileGroup,
   reader: ChartReader,
   terminal: Terminal,

@@ -36,12 +36,12 @@ export function findInputFiles(words: readonly string[], terminal: Terminal, onM
   for (const file of words.flatMap(word => unlessMissing(word, () => filesOf(word, terminal), onMissing))) {
     const key = file.path ?? file.descriptor
     const earlier = files.get(key)
-    files.set(key, earlier ? namedTwice(earlier, file) : file)
+    files.set(key, earlier ? mergeDuplicateInputs(earlier, file) : file)
   }
   return [...files.values()]
 }
 
-const namedTwice = (first: InputFile, second: InputFile): InputFile => ({
+const mergeDuplicateInputs = (first: InputFile, second: InputFile): InputFile => ({
   ...second,
   limit: Math.max(first.limit, second.limit),
   depth: Math.min(first.depth ?? 0, second.depth ?? 0),
@@ -55,6 +55,7 @@ export function parseFileDescriptor(word: string): number | undefined {
   return match ? Number(match[1] ?? 0) : undefined
 }
 
+/** Expands one PATH argument: a descriptor, a file, a folder or a glob. */
 function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
   if (word === '') throw new CommandError('PATH cannot be empty.')
   const descriptor = parseFileDescriptor(word)
@@ -73,10 +74,10 @@ function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
   const type = typeOf(tree, path)
   if (type || isDamagedPath(path)) {
     const problem = createPathCheck(tree, { cwd, named: [path] })(path)
-    if (type === 'folder' && !problem) return inFolder(tree, word, cwd)
+    if (type === 'folder' && !problem) return listFolderInputs(tree, word, cwd)
     return [{ uri: withForwardSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes, problem, depth: 0 }]
   }
-  if (isGlob(word)) return ofGlob(tree, word, cwd)
+  if (isGlob(word)) return listGlobInputs(tree, word, cwd)
   throw new MissingError(`${word}: no such file or folder.`)
 }
 
@@ -89,7 +90,10 @@ function typeOf(tree: FileTree, path: string) {
   }
 }
 
-/** In CI, the cache often has to be in the checkout. Its charts are not the user's files, unless the user names them. */
+/**
+ * Lists the files below a folder, without the download cache unless the user names it. In CI, the cache often has to be
+ * inside the checkout.
+ */
 function filesInNamed(tree: FileTree, folder: string, cwd: string): FoundFile[] {
   const files = listFilesBelow(tree, folder, createPathCheck(tree, { cwd, named: [folder] }))
   const downloads = cacheEntriesFolder(downloadCacheFolder())
@@ -98,8 +102,8 @@ function filesInNamed(tree: FileTree, folder: string, cwd: string): FoundFile[] 
     : files
 }
 
-/** A folder without files to check is more likely a typo than intended. */
-function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
+/** Lists the input files below a PATH folder. Throws if there are none, because the path is then probably a typo. */
+function listFolderInputs(tree: FileTree, word: string, cwd: string): InputFile[] {
   const path = resolve(cwd, word)
   const prefix = withForwardSlashes(word).replace(/\/+$/, '')
   const files = filesInNamed(tree, path, cwd)
@@ -128,7 +132,7 @@ function readTextOrNothing(tree: FileTree, { path, problem }: FoundFile): string
   }
 }
 
-function ofGlob(tree: FileTree, word: string, cwd: string): InputFile[] {
+function listGlobInputs(tree: FileTree, word: string, cwd: string): InputFile[] {
   const segments = withForwardSlashes(word).split('/')
   const fixed = segments.slice(0, segments.findIndex(isGlob)).join('/')
   const prefix = fixed === '' && !word.startsWith('/') ? '' : `${fixed}/`
@@ -150,7 +154,7 @@ const inputOf = (uri: string, { path, problem }: FoundFile, depth: number): Inpu
   depth,
 })
 
-/** It is only read for its markers. */
+/** Checks for a Go file that was found in a folder. Such a file is only read for its kubebuilder markers. */
 export const isFoundGoFile = ({ uri, depth }: InputFile): boolean => Boolean(depth) && isGoFile(uri)
 
 /** The Go files of the module in the current folder. Its markers also matter if PATH or --kustomize only names its roles. */

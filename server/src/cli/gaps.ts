@@ -1,4 +1,6 @@
-/** What could not be built, on standard error, because no rule has seen it. */
+/**
+ * Reports gaps (sources that could not be read or built) on standard error, because no rule has checked their objects.
+ */
 
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
@@ -18,20 +20,20 @@ import type { OpenGroup } from './group.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
-const isAbout = ({ snapshot, target }: OpenGroup, { path }: Target): boolean =>
+const isSelectedTarget = ({ snapshot, target }: OpenGroup, { path }: Target): boolean =>
   target === undefined || snapshot.nameOf(path) === target
 
-/** The targets that a command is about. Charts are rendered for this. */
+/** Returns the group's targets, restricted by --target. This renders the charts. */
 export const targetsOfGroup = (opened: OpenGroup, terminal: Terminal): Target[] =>
   runWithProgress(
     loadAllTargets(opened.snapshot, { ...opened.options, target: opened.target }),
     BUILDING,
     terminal,
-  ).filter(target => isAbout(opened, target))
+  ).filter(target => isSelectedTarget(opened, target))
 
 /**
- * A few gaps, first of different targets, because a repository can have a hundred charts. What a controller gets from
- * elsewhere is usual, and is only counted.
+ * Prints the first few gaps and a total, because a repository can have a hundred charts. Each target's first gap has
+ * priority. Sources that a controller fetches are common, so they are only counted.
  */
 export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isNew = (_: Gap) => true): void {
   const { cwd, err } = terminal
@@ -64,7 +66,10 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isN
 
 export const adviseDownload = ({ err }: Terminal): void => err(`whichrule: ${DOWNLOAD_ADVICE}.`)
 
-/** An answer names its gaps, but not the option that closes one: a base that exists, and is not among the files. */
+/**
+ * Reports the first kustomize base that exists on disk but is not among the inputs, with the option that includes it.
+ * Answers name such a gap, but not the option.
+ */
 export function reportMissingBases(groups: readonly OpenGroup[], terminal: Terminal): void {
   const { cwd, err } = terminal
   // Only a kustomization has bases, and looking for them builds everything.
@@ -74,7 +79,7 @@ export function reportMissingBases(groups: readonly OpenGroup[], terminal: Termi
       runWithProgress(opened.snapshot.targets(), BUILDING, terminal)
         .built.filter(isEnabled)
         .flatMap(target =>
-          target.gaps.some(gap => isOnDisk(gap, cwd)) && isAbout(opened, target)
+          target.gaps.some(gap => isOnDisk(gap, cwd)) && isSelectedTarget(opened, target)
             ? gapsToReport(target, opened).flatMap(gap =>
                 isOnDisk(gap, cwd) ? describe(gap, target, opened, cwd) : [],
               )
@@ -84,14 +89,14 @@ export function reportMissingBases(groups: readonly OpenGroup[], terminal: Termi
   if (first !== undefined) err(first)
 }
 
-/** Without an answer, nothing else names the gaps that can be the reason. */
+/** Reports the gaps other than missing bases. Used when there is no answer that would name them. */
 export const reportOtherGaps = (groups: readonly OpenGroup[], terminal: Terminal): void =>
   reportGaps(groups, terminal, gap => !isOnDisk(gap, terminal.cwd))
 
 const isOnDisk = ({ cause }: Gap, cwd: string): boolean =>
   cause.type === 'missing' && existsSync(resolve(cwd, cause.path))
 
-/** Nothing is reported about the kustomizations and templates that were only read because they are around the files. */
+/** Lists a target's gaps, except gaps in kustomizations and templates that were only loaded as context. */
 function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
   const { kustomizationAt, fileAt } = snapshot.project()
   const isAround = (file: SourceFile | undefined) => file !== undefined && group.unchecked.has(file)
@@ -107,6 +112,7 @@ function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
     )
 }
 
+/** Formats the warning for one gap, with the option or command that would close it. */
 function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenGroup, cwd: string): string {
   const name = snapshot.nameOf(path)
   const start = `whichrule: ${name} is incomplete without ${gap.reason}.`

@@ -16,15 +16,14 @@ const SETTINGS = ['core.fsmonitor=', 'core.hooksPath=/dev/null', 'fetch.bundleUR
 
 /** A repository can contain a named pipe where Git expects a file, or a small object that unpacks to any size. */
 const LIMITS = { timeout: 60_000, maxBuffer: INPUT_LIMITS.namedFileBytes }
-const BEYOND: Record<string, string> = {
+const LIMIT_MESSAGES: Record<string, string> = {
   ETIMEDOUT: 'Git did not answer within a minute',
   ENOBUFS: `the files of the revision are larger than ${INPUT_LIMITS.namedFileBytes / 1_000_000} MB`,
 }
 
 /**
- * Runs Git in a folder from an unknown source. Git only reads there: it starts no program and fetches nothing. This is true
- * for plumbing commands such as rev-parse, ls-tree and cat-file, but not for those that compare or check out files, which
- * run the filters of the repository.
+ * Runs Git in an untrusted repository, without starting other programs or fetching. Only pass plumbing commands such as
+ * rev-parse, ls-tree and cat-file: commands that compare or check out files run the repository's filters.
  */
 export function runGitReadOnly(args: readonly string[], cwd: string, input = ''): Buffer {
   const folders = programFolders()
@@ -42,21 +41,22 @@ export function runGitReadOnly(args: readonly string[], cwd: string, input = '')
     return execFileSync(program, [...SETTINGS.flatMap(setting => ['-c', setting]), ...args], options)
   } catch (error) {
     const { code, status, stderr, message } = error as GitFailure
-    const limit = BEYOND[code ?? '']
+    const limit = LIMIT_MESSAGES[code ?? '']
     if (limit !== undefined) throw new CommandError(`--baseline git:… cannot be read: ${limit}.`)
     throw new GitError(status === null ? message : stderr.toString('utf8').trim())
   }
 }
 
 /**
- * Where Git finds the repository without a search. On its way up, Git would take any folder that has the files of a bare
- * repository, with the configuration there, and an ordinary clone can contain such a folder. It cannot contain ".git".
+ * Finds the work tree root, to bypass Git's own repository discovery. Git would accept any folder that looks like a
+ * bare repository, and use its configuration. An attacker can commit such a folder, but cannot commit ".git".
  */
 function workTreeOf(
   cwd: string,
   { GIT_DIR, GIT_WORK_TREE }: NodeJS.ProcessEnv,
 ): { cwd: string; env?: NodeJS.ProcessEnv } {
-  // In a hook of a linked work tree GIT_DIR is set alone, and Git then takes any current folder for the top of the tree.
+  // GIT_DIR alone is ignored. Hooks in a linked work tree set it, and Git would then treat the current folder as the
+  // root.
   if (GIT_DIR && GIT_WORK_TREE) return { cwd, env: { GIT_DIR, GIT_WORK_TREE } }
   for (let folder = cwd; ; folder = dirname(folder)) {
     if (existsSync(join(folder, '.git'))) return { cwd: folder }
@@ -70,8 +70,9 @@ function environment(caller: NodeJS.ProcessEnv, folders: readonly string[]): Nod
   return {
     ...Object.fromEntries(kept),
     PATH: folders.join(delimiter),
-    // A partial clone fetches what it lacks, by programs that its configuration names. Older versions of Git only know the
-    // second variable, the list of allowed protocols. "none" would be a bad value: a repository can define that protocol.
+    // A partial clone fetches missing objects with programs that its configuration names. Older Git versions only know
+    // the second variable, the list of allowed protocols. Its value is random, because a repository could define a
+    // protocol named "none".
     GIT_NO_LAZY_FETCH: '1',
     GIT_ALLOW_PROTOCOL: randomUUID(),
   }

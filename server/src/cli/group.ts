@@ -1,4 +1,4 @@
-/** How the files that were read become snapshots. */
+/** Creates the engine's snapshots from the loaded files, and resolves their options. */
 
 import type { CheckOptions } from '../api/problem.ts'
 import type { TargetDefinition } from '../api/target.ts'
@@ -20,11 +20,11 @@ import type { TextFile } from './text-file.ts'
 export interface FileGroup {
   config: ConfigFile | undefined
   files: readonly TextFile[]
-  /** What charts and kustomizations need in addition. These files are not counted, and never fixed. */
+  /** Context files that charts and kustomizations need. They are not counted, and never fixed. */
   around: readonly SourceFile[]
-  /** Those of them that nothing is reported about. */
+  /** The files in `around` whose problems are not reported. */
   unchecked: ReadonlySet<SourceFile>
-  /** They replace the search. */
+  /** Explicit targets, which replace automatic discovery. */
   definitions: readonly TargetDefinition[] | undefined
   input?: SnapshotSettings['input']
 }
@@ -37,7 +37,7 @@ export interface OpenGroup {
   target?: string
 }
 
-/** `texts` are its files after changes. */
+/** Creates a group's snapshot. `texts` overrides the group's files, for example after fixes. */
 export function openFileGroup(
   group: FileGroup,
   given: CheckOptions,
@@ -49,7 +49,7 @@ export function openFileGroup(
   return { group, options, snapshot: createSnapshot(files, settings) }
 }
 
-/** All files as one cluster, with the configuration of the first one. The options name the target of --target. */
+/** Merges all groups into one snapshot with the first group's configuration. `typed` is the value of --target. */
 export function openGroupsAsCluster(groups: readonly FileGroup[], given: CheckOptions, typed?: string): OpenGroup {
   const files = groups.flatMap(group => group.files)
   const around = groups.flatMap(group => group.around)
@@ -60,14 +60,19 @@ export function openGroupsAsCluster(groups: readonly FileGroup[], given: CheckOp
     files,
     around: findMissingFiles(files, around),
     unchecked: new Set(groups.flatMap(group => [...group.unchecked])),
-    definitions: isSearched ? undefined : groups.flatMap(group => group.definitions ?? foundIn(group, given)),
+    definitions: isSearched
+      ? undefined
+      : groups.flatMap(group => group.definitions ?? discoverTargetDefinitions(group, given)),
   }
   const [opened] = filterGroupsByTarget([openFileGroup(mergedGroup, given)], typed) as [OpenGroup]
   return { ...opened, options: { ...opened.options, target: opened.target } }
 }
 
-/** The definitions of one configuration do not replace the search in the files of another. */
-function foundIn(group: FileGroup, given: CheckOptions): TargetDefinition[] {
+/**
+ * Converts a group's discovered targets to definitions, so that they survive a merge with a group that has explicit
+ * targets.
+ */
+function discoverTargetDefinitions(group: FileGroup, given: CheckOptions): TargetDefinition[] {
   const { built, charts } = runSync(openFileGroup(group, given).snapshot.targets())
   return [
     ...built
@@ -77,7 +82,7 @@ function foundIn(group: FileGroup, given: CheckOptions): TargetDefinition[] {
   ]
 }
 
-/** Those that are needed and not among the files, each once. */
+/** Returns the `needed` files that are not in `files`, without duplicates. */
 export function findMissingFiles(files: readonly { uri: string }[], needed: readonly SourceFile[]): SourceFile[] {
   if (needed.length === 0) return []
   const known = new Set(files.map(({ uri }) => resolvePath(uri)))
@@ -86,7 +91,7 @@ export function findMissingFiles(files: readonly { uri: string }[], needed: read
 
 type Configured = Pick<FileGroup, 'config'> & Partial<Pick<FileGroup, 'files'>>
 
-/** A running cluster knows its version better than the configuration. */
+/** Returns the Kubernetes version. The precedence is: the option, the live cluster, the configuration. */
 export const resolveKubernetesVersion = ({ config, files }: Configured, given: CheckOptions): string | undefined =>
   given.kubernetesVersion ?? files?.find(({ cluster }) => cluster)?.cluster?.version ?? config?.config.kubernetesVersion
 
@@ -97,7 +102,10 @@ const storedFileIn = (groups: readonly FileGroup[]) =>
 export const describeSearchedInput = (groups: readonly FileGroup[], kind: string): string =>
   describeSearchedPlace(kind, storedFileIn(groups)?.cluster)
 
-/** The user never sees the text of a cluster, so its places are the names of objects. */
+/**
+ * Creates a function that maps a range in a live cluster's virtual file to an object name, because the user never sees
+ * that file. Returns undefined without a live cluster.
+ */
 export function createObjectNamer(groups: readonly FileGroup[]): NameObject | undefined {
   const file = storedFileIn(groups)
   if (!file) return undefined

@@ -1,4 +1,4 @@
-/** kustomize reads a resource or a patch whatever its name is, so the search for manifests does not find all of them. */
+/** Finds kustomize resources and patches that the search by extension misses. kustomize accepts any file name. */
 
 import { isManifestFileName } from '../base/file-names.ts'
 import {
@@ -12,8 +12,8 @@ import { fileOfText } from '../workspace/source-file.ts'
 const splitWords = (text: string): string[] => text.match(/[^\s"',:[\]{}/\\]+/g) ?? []
 
 /**
- * Finds the files that are not named like manifests, and that a kustomization among the files takes in. A kustomization
- * is only parsed if its text has the name of such a file.
+ * Finds the files without a manifest extension that a kustomization references. As a prefilter, a kustomization is only
+ * parsed if its text contains such a file's name.
  */
 export function findOtherKustomizeFiles<File extends { path: string }>(
   files: readonly File[],

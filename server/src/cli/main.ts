@@ -3,7 +3,8 @@ import { createTerminal } from './terminal.ts'
 
 const terminal = createTerminal(process)
 
-// Node would end with 0 if the command never finishes, and with 1 after an exception. Both are answers about the files.
+// Node would exit with 0 if the command never finishes, and with 1 after an exception. Both would be mistaken for a
+// result.
 process.exitCode = 2
 process.on('uncaughtException', error => {
   terminal.fail('the command failed unexpectedly.', error.stack)

@@ -87,11 +87,14 @@ interface Mistake {
 export const createSuggestion = (message: string, line: string): CommandError =>
   new CommandError(`${message} Did you mean:`, `  ${line}`)
 
-/** The first mistake of a command line. `corrected` has all mistakes corrected, and is missing if one has no guess. */
+/**
+ * Finds a mistake in the options. `corrected` is the command line with all mistakes fixed; it is absent if any mistake
+ * has no likely fix.
+ */
 export function findMistake(tokens: readonly Token[], { name, options }: Command) {
   const mistakes = tokens.map(token => (token.kind === 'option' ? checkOption(token, name, options) : undefined))
-  const hopeless = mistakes.find(mistake => mistake && !mistake.meant)
-  if (hopeless) return { message: hopeless.message }
+  const uncorrectable = mistakes.find(mistake => mistake && !mistake.meant)
+  if (uncorrectable) return { message: uncorrectable.message }
   const first = mistakes.find(mistake => mistake !== undefined)
   const corrected = tokens.flatMap((token, i) => mistakes[i]?.meant ?? wordsOfToken(token))
   return first && { message: first.message, corrected }
@@ -114,6 +117,7 @@ function checkOption(token: OptionToken, command: string, options: Options): Mis
   return { message: `${spelling} ${value}: use ${listOr(choices)}.`, meant: guess ? [spelling, guess] : undefined }
 }
 
+/** Suggests a replacement for an unknown option: the equivalent of another tool's option, or the nearest spelling. */
 function guessOption({ spelling, value }: OptionToken, command: string, options: Options): Mistake {
   const message = `unknown option ${spelling}.`
   const known = Object.entries(options).flatMap(([name, option]) => listSpellings(name, option))
@@ -132,7 +136,7 @@ function guessOption({ spelling, value }: OptionToken, command: string, options:
   return { message, meant: [`--${guess}`, ...values] }
 }
 
-/** The command line that was probably meant by one that does not start with a command. */
+/** Guesses the intended command line when the first argument is not a command. */
 export function guessCommand(args: readonly string[], names: readonly string[], cwd: string): string[] | undefined {
   const [word = '', ...rest] = args
   if (word === 'auth') return guessCommand(rest, names, cwd)
@@ -157,7 +161,7 @@ function moveCommandFirst(args: readonly string[], names: readonly string[]): st
 
 export const isUrl = (word: string): boolean => /^https?:\/\//.test(word)
 
-/** A command line to paste. Whichrule does not download a PATH, so curl pipes in a URL. */
+/** Formats a suggested command line. If a PATH is a URL, the suggestion pipes it in with curl. */
 export function formatWithDownload(args: readonly string[], url: string | undefined): string {
   if (url === undefined) return formatCommandLine(args)
   return `curl -fsSL ${quoteForShell(url)} | ${formatCommandLine(args.map(word => (word.endsWith(url) ? word.replace(url, '-') : word)))}`

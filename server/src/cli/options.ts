@@ -67,14 +67,14 @@ function bucketPair(text: string): [string, string | string[]] {
 /** The suffix of a distribution, as in v1.34.2-eks-1a2b3c and v1.34.2+k3s1. The end of a range is not a suffix. */
 const VERSION_SUFFIX = /(?<=^v?1\.\d+(?:\.\d+)?)(?:\+.*|-(?!v\d)[a-z].*)$/
 
-/** The text without a suffix, if it is a supported version or range of versions. */
+/** Validates a version or version range, and strips a distribution's suffix. */
 export function parseVersionOption(text: string | undefined): string | undefined {
   const version = text?.replace(VERSION_SUFFIX, '')
   if (version === undefined || parseVersionRange(version)) return version
   throw new CommandError(versionProblem(text))
 }
 
-/** Says once for each version that is newer than the known ones which one is used instead. */
+/** Warns once per version that is newer than the supported versions, and names the fallback. */
 export function noteNewerVersions(versions: readonly (string | undefined)[], terminal: Terminal): void {
   for (const note of new Set(versions.flatMap(version => describeNewerVersion(version) ?? [])))
     terminal.err(`whichrule: ${note}`)
@@ -104,7 +104,7 @@ function gatePair(pair: string): [string, boolean] {
   return [match[1], match[2] === 'true']
 }
 
-/** The text itself, if it can be the name of a namespace. */
+/** Returns the value of --namespace, or throws if it is not a valid name. */
 export function parseNamespaceOption(text: string | undefined): string | undefined {
   if (text === undefined || isDns1123Label(text)) return text
   throw new CommandError(`--namespace ${text}: this is not the name of a namespace, such as shop.`)

@@ -14,9 +14,9 @@ const WORKFLOW_COMMAND = /:(?=:[a-f]*[g-z-])(?<=^\s*:)/gim
 const INLINE_WORKFLOW_COMMAND = /(?<=##)\[/g
 
 /**
- * A command's output without the characters that control a terminal or GitHub Actions, except line breaks, tabs and, if
- * `colored`, the program's own colors. Formats with escape sequences keep such characters as escapes. A patch keeps CRLF,
- * or it would not apply.
+ * Sanitizes output so that it cannot control a terminal or GitHub Actions. Keeps line breaks, tabs and, if `colored`,
+ * Whichrule's own color codes. JSON and XML formats escape the characters instead of replacing them. A patch keeps
+ * CRLF, or it would not apply.
  */
 export function printableOutput(output: string, format: string, colored: boolean): string {
   const escapeCode = ESCAPES[format] ?? (() => REPLACEMENT)

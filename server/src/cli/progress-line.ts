@@ -5,7 +5,7 @@ import { PROGRESS_DELAY_MS } from '../base/progress.ts'
 export interface ProgressLine {
   /** An empty text erases the line. */
   show(text: string): void
-  /** Erases the line for other output. That is also a sign of life, so the delay starts again. */
+  /** Erases the line before other output, and restarts the delay before progress is shown. */
   makeRoom(): void
 }
 

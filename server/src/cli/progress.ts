@@ -1,4 +1,4 @@
-/** Long work on a terminal. Nothing here handles signals, so Ctrl-C ends the process at once, also within a step. */
+/** Shows progress during long work. No signal handler is installed, so Ctrl-C ends the process immediately. */
 
 import type { Task } from '../base/task.ts'
 import type { Terminal } from './terminal.ts'
@@ -18,7 +18,7 @@ export function runWithProgress<T>(task: Task<T>, title: string, { progress }: P
   }
 }
 
-/** The files in their order, while the terminal counts them. */
+/** Iterates over the files while showing "TITLE: 3 of 10". */
 export function* iterateWithProgress<T>(
   files: readonly T[],
   title: string,

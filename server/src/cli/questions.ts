@@ -1,4 +1,4 @@
-/** What explain and allow share: their options, and reading the requests and the files. */
+/** The options and input handling that `explain` and `allow` share. */
 
 import type { ParsedRequest, RequestProblem } from '../api/request.ts'
 import { parseRequest } from '../request/parse-request.ts'
@@ -44,7 +44,10 @@ export const QUESTION_OPTIONS = {
 
 type Arguments = CliArguments<typeof QUESTION_OPTIONS>
 
-/** The requests, and everything in the files that can answer them: by configuration (`chosen`), and as one cluster. */
+/**
+ * Parses the requests and loads the files. Returns the files both as one snapshot per configuration (`chosen`) and
+ * merged (`together`).
+ */
 export async function openQuestions(command: string, args: Arguments, terminal: Terminal) {
   const { values: typed, positionals: paths } = withNamedChart(args, terminal)
   const named = expandTargetOption(typed, terminal)
@@ -98,7 +101,7 @@ function readRequest(
   return parsed
 }
 
-/** The line of the text with a caret at the odd word. */
+/** Formats the request's line with a caret under the parse error. */
 function requestExcerpt(text: string, { offset }: RequestProblem): string {
   const start = text.lastIndexOf('\n', offset - 1) + 1
   const line = text.slice(start).split('\n', 1)[0] ?? ''

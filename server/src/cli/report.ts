@@ -36,10 +36,12 @@ export const FAIL_ON = ['error', 'warning', 'never'] as const
 
 export type FailOn = (typeof FAIL_ON)[number]
 
-/** The place of an object that is not in a file; undefined for any other. */
+/** Names the live cluster object at a location. Returns undefined for locations in real files. */
 export type NameObject = (uri: string, range?: Range) => string | undefined
 
-/** The path within an object of a cluster, without its place in the List that the user never sees. */
+/**
+ * Strips the "items[N]" prefix from the path of a live cluster object, because the user never sees the enclosing List.
+ */
 export const pathInObject = (path: string): string => path.replace(/^\.?items\[\d+\]\.?/, '')
 
 /** What a format needs to know about its output. */

@@ -1,4 +1,7 @@
-/** Turns a request without quotes into the text that it would be in quotes, so that both have one parser. */
+/**
+ * Joins an unquoted request, as in `explain get pods -n shop`, into one string, so that quoted and unquoted requests
+ * share a parser.
+ */
 
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
@@ -29,7 +32,7 @@ const KUBECTL_OPTIONS: ReadonlySet<string> = new Set(
   [...REQUEST_NAMES, 'namespace', 'filename', 'kustomize', 'output', 'context'].map(name => `--${name}`),
 )
 
-/** Makes one argument of a kubectl command without quotes. */
+/** Joins an unquoted kubectl command into one argument, and keeps Whichrule's own options separate. */
 export function joinKubectlCommand(args: readonly string[], options: Options): readonly string[] {
   const tokens = tokenize(args, options)
   const first = tokens.find(token => token.kind === 'word')
@@ -113,7 +116,7 @@ function rejectCanI(tokens: readonly Token[], command: string): void {
   throw createSuggestion('a request starts with its verb.', formatCommandLine([command, ...meant]))
 }
 
-/** The options of a request, as they are written inside of it. */
+/** Converts the request options, such as --as, back to arguments. */
 export function listRequestFlags(values: RequestValues): string[] {
   return Object.entries(values).flatMap(([name, value]) => {
     if (!REQUEST_NAMES.has(name)) return []

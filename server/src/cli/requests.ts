@@ -25,12 +25,15 @@ export type RequestLine = Exclude<ParsedRequest, { problem: unknown }>
 /** What the meaning of a request can depend on. */
 export interface RequestContext {
   files?: RequestFiles
-  /** That of requests without one. */
+  /** The default namespace for requests. */
   namespace: string | undefined
   kubernetesVersion?: string | undefined
 }
 
-/** Reads `--requests`, without repeats. Other lines are only counted, because most lines of a log are not requests. */
+/**
+ * Reads the requests in `--requests`, without duplicates. Other lines are only counted, because most log lines are not
+ * requests. With `prefersErrors`, a log that contains errors yields only the errors.
+ */
 export async function* readDistinctRequests(
   source: string,
   terminal: Terminal,
@@ -74,7 +77,7 @@ function parseLogLine(text: string, context: RequestContext, hasErrors: boolean)
 const repeatKey = (request: Request): string =>
   'from' in request && request.wasDenied ? flowKey(request) : JSON.stringify(request)
 
-/** Without empty lines and lines that start with #. Numbers start at 1. */
+/** Yields the input's lines, numbered from 1, except empty lines and # comments. */
 async function* textLines(source: string, terminal: Terminal): AsyncGenerator<{ number: number; text: string }> {
   let number = 0
   let isEmpty = true
@@ -109,25 +112,28 @@ function unquoted(text: string): string {
 async function* readRequestLines(stream: AsyncIterable<Buffer | string>): AsyncGenerator<string> {
   const decoder = new TextDecoder()
   /** The parts of an incomplete line. They are joined only once, because a line can have many chunks. */
-  let begun: string[] = []
+  let partialLine: string[] = []
   for await (const chunk of stream) {
     const text = typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true })
     const [end = '', ...more] = text.split('\n')
-    begun.push(end)
+    partialLine.push(end)
     for (const next of more) {
-      yield begun.join('')
-      begun = [next]
+      yield partialLine.join('')
+      partialLine = [next]
     }
   }
-  const last = begun.join('')
+  const last = partialLine.join('')
   if (last !== '') yield last
 }
 
-/** What these requests need of a cluster. */
+/** Determines which kinds and namespaces to read from a live cluster to answer the requests. */
 export const clusterQuestionOfRequests = (texts: readonly string[]): ClusterQuestion =>
   texts.reduce(withNeedsOf, NOTHING)
 
-/** The same for `--requests`. A pipe can only be read once, and its answers do not wait for its end, so it needs everything. */
+/**
+ * Like `clusterQuestionOfRequests`, for `--requests`. A pipe is streamed and cannot be read twice, so it needs all
+ * kinds.
+ */
 export async function clusterQuestionOfFile(source: string, terminal: Terminal): Promise<ClusterQuestion> {
   if (parseFileDescriptor(source) !== undefined) return {}
   let question = NOTHING
@@ -137,7 +143,10 @@ export async function clusterQuestionOfFile(source: string, terminal: Terminal):
 
 const NOTHING: ClusterQuestion = { analyzers: [] }
 
-/** A text that cannot be parsed without the cluster has no requests. It names a custom resource or a file, or lacks its pod. */
+/**
+ * Adds the analyzers and namespaces that one request needs. If the text cannot be parsed without the cluster's objects,
+ * for example because it names a custom resource, the analyzers are guessed.
+ */
 function withNeedsOf({ analyzers = [], namespaces = [] }: ClusterQuestion, text: string): ClusterQuestion {
   const parsed = parseRequest(text, undefined, '')
   const requests = 'requests' in parsed ? parsed.requests : []
@@ -146,7 +155,7 @@ function withNeedsOf({ analyzers = [], namespaces = [] }: ClusterQuestion, text:
   const needed = requests.length > 0 ? requests.flatMap(findAnsweringAnalyzers) : likely
   return {
     analyzers: [...new Set([...analyzers, ...needed])],
-    // Each one costs a call for each resource, and a log can name hundreds.
+    // Only the first namespaces are kept: each costs one kubectl call per resource, and a log can name hundreds.
     namespaces:
       namespaces.length > 0 ? namespaces : [...new Set(requests.flatMap(listRequestNamespaces).filter(isDns1123Label))],
   }

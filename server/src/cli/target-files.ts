@@ -18,11 +18,11 @@ import { formatTargetSource, type NamedTarget } from './target.ts'
 /** The files that a target is built from. */
 export interface TargetFiles {
   definition: TargetDefinition
-  /** They are checked like those that PATH names. */
+  /** Files that are checked like the files in PATH. */
   manifests: string[]
-  /** They are only read if the build needs them. */
+  /** Files that are only read if the build needs them. */
   others: SourceFile[]
-  /** Those of `others` that nothing is reported about, such as a chart that replaces a missing dependency. */
+  /** The files in `others` whose problems are not reported, such as a chart that replaces a missing dependency. */
   foreign: SourceFile[]
 }
 
@@ -42,13 +42,13 @@ export function readTargetFiles(
 ): TargetFiles {
   const { helm, kustomize } = given
   const folder = helm ?? kustomize ?? ''
-  const leaves = (uri: string) => outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
-  const problem = leaves(folder)
+  const checkBoundary = (uri: string) => outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
+  const problem = checkBoundary(folder)
   if (problem) throw new CommandError(`${formatTargetSource(given)}: ${problem.message}.`, '', ABOUT_OPTION)
   if (helm === undefined) return filesToBuild(given, reader, cwd)
   const loaded = loadChartOrThrow(helm, reader)
   const readValues = (uri: string): SourceFile[] => {
-    const problem = leaves(uri)
+    const problem = checkBoundary(uri)
     if (problem) return [reader.skip(uri, problem)]
     if (reader.tree.typeAt(resolve(cwd, uri)) === 'file') return [reader.fileAt(uri)]
     throw new MissingError(`values ${uri}: no such file.`, '', ABOUT_OPTION)
@@ -67,6 +67,7 @@ export function readTargetFiles(
 
 const isRead = ({ unreadReason }: SourceFile): boolean => unreadReason === undefined
 
+/** Collects the files of a --kustomize target, which is a Flux or Argo CD entry point or a kustomization. */
 function filesToBuild(definition: TargetDefinition, reader: ChartReader, cwd: string): TargetFiles {
   const { kustomize: folder = '' } = definition
   const { manifests, skipped } = listKustomizationFiles(reader, folder, cwd)
@@ -91,7 +92,10 @@ const kustomizationIn = (tree: FileTree, folder: string, cwd: string): string | 
 export const kustomizeFileAt = (tree: FileTree, path: string, cwd: string): string | undefined =>
   isFileAt(tree, resolve(cwd, path)) ? path : kustomizationIn(tree, path, cwd)
 
-/** The files that kustomize reads to build this folder. What is missing or remote is a gap of the target. */
+/**
+ * Lists the files that kustomize reads to build a folder, transitively. Missing and remote resources are skipped here,
+ * and become gaps in the build.
+ */
 export function listKustomizationFiles(reader: ChartReader, folder: string, cwd: string) {
   const manifests = new Set<string>()
   const skipped: SourceFile[] = []

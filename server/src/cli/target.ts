@@ -1,4 +1,4 @@
-/** The options that say which target a command is about. */
+/** Resolves the options that define or select a target: --helm, --kustomize, --context and --target. */
 
 import { dirname, relative, resolve } from 'node:path'
 import { runSync } from '../base/task.ts'
@@ -13,7 +13,7 @@ import { CommandError } from './command.ts'
 import type { Terminal } from './terminal.ts'
 
 export interface NamedTarget extends Target {
-  /** Those of its paths that a configuration names, and that leave its repository. */
+  /** For a configured target, the paths that point outside of its repository. */
   outside?: ReadonlyMap<string, OutsideError> | undefined
 }
 
@@ -27,7 +27,7 @@ export interface TargetValues extends Omit<NamedTarget, 'name' | 'kustomize'> {
 export const definesTarget = ({ kustomize, helm, context }: TargetValues): boolean =>
   (kustomize ?? helm ?? context) !== undefined
 
-/** Whether another program prints the objects. */
+/** Checks whether the objects come from kubectl or Helm. */
 export const isExternalTarget = ({ external, context }: TargetValues): boolean => !!external || context !== undefined
 
 /** Without a PATH, a command reads the current folder, unless an option names its input. */
@@ -43,8 +43,8 @@ export function formatTargetSource({ kustomize, helm, context }: Target): string
   return `${helm === undefined ? 'kustomize' : 'helm'} ${(helm ?? kustomize) || '.'}`
 }
 
-/** With paths that start at the current folder, like the names of the files. */
-function fromFolder(folder: string, target: NamedTarget, cwd: string): NamedTarget {
+/** Rebases a target's paths from `folder` to the current folder, which file URIs are relative to. */
+function rebaseTargetPaths(folder: string, target: NamedTarget, cwd: string): NamedTarget {
   const { kustomize, helm, values } = target
   const place = (path: string) => withForwardSlashes(relative(cwd, resolve(cwd, folder, path)))
   return {
@@ -57,7 +57,7 @@ function fromFolder(folder: string, target: NamedTarget, cwd: string): NamedTarg
 
 export function listConfiguredTargets(file: ConfigFile | undefined, cwd: string): NamedTarget[] {
   return Object.entries(file?.config.targets ?? {}).map(([name, written]) => {
-    const target = fromFolder(dirname(file?.uri ?? ''), { ...written, name }, cwd)
+    const target = rebaseTargetPaths(dirname(file?.uri ?? ''), { ...written, name }, cwd)
     const outside = pathsOfTarget(target).flatMap(path => {
       const problem = file?.checkPath(resolve(cwd, path))
       return problem ? [[path, problem] as const] : []
@@ -75,7 +75,10 @@ export const createCliConfigFinder = (
   named: readonly string[] = [],
 ) => createConfigFinder(cwd, fail, createPathCheck(configTree, { cwd, named }), configTree)
 
-/** The options that --target means, if the configuration above the current folder has it. Others override them. */
+/**
+ * Expands --target NAME to the options of that target in .whichrule.yaml, if it is defined there. Explicit options take
+ * precedence.
+ */
 export function expandTargetOption<V extends TargetValues>(values: V, terminal: Terminal): V {
   if (values.target === undefined) return values
   if (definesTarget(values)) throw new CommandError('--target cannot be used with --kustomize, --helm or --context.')
@@ -95,7 +98,7 @@ export function targetsFromOptions(given: TargetValues, cwd: string): NamedTarge
     ...kustomize.map(kustomize => ({ name, kustomize })),
     ...(helm === undefined ? [] : [{ name, helm, values, set, release, namespace }]),
     ...(context === undefined ? [] : [{ name, context }]),
-  ].map(definition => fromFolder('.', { ...definition, outside }, cwd))
+  ].map(definition => rebaseTargetPaths('.', { ...definition, outside }, cwd))
 }
 
 /** The name of each target, by its path. No chart is rendered for this. */
@@ -104,7 +107,10 @@ function namesIn(snapshot: Snapshot): Map<string, string> {
   return new Map([...built, ...charts].map(({ path }) => [path, snapshot.nameOf(path)]))
 }
 
-/** The snapshots that have the target of --target, each with its name for it. Without this option, all of them. */
+/**
+ * Keeps the groups that contain the target that --target names, by name or path, and adds its name. Throws if no group
+ * does. Without --target, keeps all groups.
+ */
 export function filterGroupsByTarget<T extends { snapshot: Snapshot }>(
   groups: readonly T[],
   typed: string | undefined,

@@ -7,8 +7,8 @@ import { createProgressLine } from './progress-line.ts'
 import { wrapToWidth } from './wrap.ts'
 
 /**
- * The part of its process that a command uses. File names, values and system messages can contain anything, so control
- * characters and the workflow commands of GitHub Actions are removed from all output.
+ * A command's access to its process: files and standard streams. File names, values and system messages are untrusted,
+ * so control characters and GitHub Actions workflow commands are removed from all output.
  */
 export interface Terminal {
   cwd: string

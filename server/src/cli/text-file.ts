@@ -39,8 +39,8 @@ interface SkippedFile {
 }
 
 /**
- * Reads all readable files. The others are reported, and the command fails at its end. It does not fail because of files that are
- * never read in a folder: those over the limit, and links that lead out of it.
+ * Reads the input files. An unreadable file is reported, and makes the command exit with 2 at the end. Oversized files
+ * and escaping links that were found in a folder only cause a warning.
  */
 export async function readInputFiles(files: readonly InputFile[], terminal: Terminal): Promise<ReadFiles> {
   const read: TextFile[] = []
@@ -61,8 +61,8 @@ export async function readInputFiles(files: readonly InputFile[], terminal: Term
       if (error instanceof TooLargeError && isFound) oversized.push({ uri: file.uri, reason: error.message })
       else if (error instanceof OutsideError && isFound && file.depth !== undefined) {
         unread.push(unreadFile(file.uri, error.message))
-        const candidateEdit = `To read it, pass its ${error.hasWorkTree ? 'real ' : ''}path.`
-        terminal.err(`whichrule: ${file.uri} was skipped: ${error.message}. ${candidateEdit}`)
+        const advice = `To read it, pass its ${error.hasWorkTree ? 'real ' : ''}path.`
+        terminal.err(`whichrule: ${file.uri} was skipped: ${error.message}. ${advice}`)
       } else terminal.fail(`${file.uri} cannot be read: ${describeSystemError(error)}.`)
     }
   }
@@ -88,7 +88,7 @@ const skipMessages = (files: readonly SkippedFile[]): string[] =>
       ),
   )
 
-/** A file that only a build reads is not a reason to fail. */
+/** Warns about an unreadable file that only a build needs. This does not fail the command. */
 export const reportUnreadFile = (uri: string, error: unknown, { err }: Terminal): void =>
   err(`whichrule: ${uri} was skipped: ${describeSystemError(error)}.`)
 
@@ -125,7 +125,7 @@ export function writeTextFile(file: TextFile, text: string): string | undefined 
   }
 }
 
-/** The Go files that may matter. Each is read alone, so that the others take no memory. */
+/** Reads the Go files and keeps the relevant ones. They are read one at a time to limit memory use. */
 export async function readMarkerFiles(files: readonly InputFile[], terminal: Terminal): Promise<TextFile[]> {
   const withMarkers: TextFile[] = []
   for (const file of iterateWithProgress(files, 'Reading Go files', terminal)) {

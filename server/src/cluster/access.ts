@@ -1,7 +1,9 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Path } from '../yaml/path.ts'
 
-/** What a Role or ClusterRole allows, and who has it. For questions about a service account, not for authorization. */
+/**
+ * A simplified role or binding, for looking up a service account's roles. It is not used for authorization decisions.
+ */
 export type AccessObject = AccessRole | AccessBinding
 
 export interface AccessRole {

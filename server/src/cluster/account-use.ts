@@ -12,7 +12,7 @@ export interface AccountUse {
   type: 'Workload' | 'Secret'
   object: KubernetesObject
   name: string
-  /** Also that of the account. */
+  /** The namespace of both the object and the service account. */
   namespace: string
   account: string
   /** Where the account is named, or would be. */
@@ -60,7 +60,7 @@ function mountsToken(podSpec: StructReader): boolean {
     .some(({ node, path }) => createReader(node, path).struct('serviceAccountToken') !== undefined)
 }
 
-/** All uses of accounts in a cluster, also by a copy of a workload that a later one replaces. */
+/** Lists all uses of service accounts in a cluster, including duplicate workloads that a later definition replaces. */
 export const listAccountUses = (cluster: {
   writtenWorkloads: readonly Workload[]
   tokenSecrets: readonly AccountUse[]

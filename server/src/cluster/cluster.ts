@@ -24,7 +24,10 @@ import { readWorkload } from './read-workload.ts'
 import { buildStorage, type Storage, type StorageObject } from './storage.ts'
 import type { Namespace, Route, Service, Workload } from './workload.ts'
 
-/** What some objects contribute to the cluster. It depends on nothing else, so it can be cached. */
+/**
+ * The workloads, Services and other resources read from one group of objects. It depends only on these objects, so it
+ * can be cached.
+ */
 export interface ClusterPart {
   workloads: Workload[]
   namespaces: Namespace[]
@@ -46,14 +49,20 @@ export interface ClusterPart {
   open: readonly KubernetesObject[]
 }
 
-/** The cluster in the files. If two objects have the same name, the later one counts, as when both are applied. */
+/**
+ * A model of the cluster that the files describe. If two objects have the same name, the later object wins, as when
+ * both are applied.
+ */
 export interface ManifestCluster {
   /** The namespace that the files are applied to, and that names without one are in. */
   namespace: string
   workloads: readonly Workload[]
-  /** All that the files contain, also those that a later one with the same name replaces. */
+  /** All workloads in the files, including duplicates that a later definition replaces. */
   writtenWorkloads: readonly Workload[]
-  /** The Pods that their workload represents. A Pod with labels of its own is one of `workloads`, also if it has an owner. */
+  /**
+   * The Pods that are omitted from `workloads` because their owner represents them. A Pod whose labels differ from its
+   * owner's template stays in `workloads`.
+   */
   replicas: readonly Workload[]
   services: readonly Service[]
   routes: readonly Route[]
@@ -68,7 +77,7 @@ export interface ManifestCluster {
   tokenSecrets: readonly AccountUse[]
   otherPolicies: readonly OtherPolicy[]
   definitions: readonly Definition[]
-  /** What it has in addition. */
+  /** The sources that could not be read, and may contain further objects. */
   gaps: readonly Gap[]
   /** It has the objects of a running cluster. */
   isStored: boolean
@@ -106,7 +115,7 @@ export const EMPTY_PART: ClusterPart = {
   open: [],
 }
 
-/** Documents in strings of other objects are not objects of the cluster. */
+/** Reads the cluster resources from some objects. Objects that are embedded in strings are skipped. */
 export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObject[]): ClusterPart {
   const objects = objectsWithEmbedded.filter(({ outerPath }) => outerPath.length === 0)
   const part = {
@@ -131,25 +140,26 @@ export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObj
   return { open: objects.some(dependsOnTargetNamespace) ? objects : [], isStored, ...part }
 }
 
-/** The variants of a project have most of their parts in common. */
+/** Rereads a part as applied to a namespace. Cached, because a project's clusters share most of their parts. */
 const partIn = memoizeByObject(({ open }: ClusterPart) =>
   memoizeLast(namespace => clusterPartOfObjects(open.map(object => applyToNamespace(object, namespace)))),
 )
 
+/** Merges parts into one indexed cluster. `applied` is the namespace that the files are applied to. */
 export function buildManifestCluster(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {
   const parts = given.filter(part => part !== EMPTY_PART)
   const collect = <T>(itemsOf: (part: ClusterPart) => readonly T[]) => flatMap(parts, itemsOf)
   const writtenWorkloads = collect(part => part.workloads)
-  const latestWorkloads = latest(writtenWorkloads)
-  const makers = groupByNamespace(latestWorkloads.filter(({ kind }) => kind !== 'Pod'))
+  const latestWorkloads = keepLastByName(writtenWorkloads)
+  const ownersByNamespace = groupByNamespace(latestWorkloads.filter(({ kind }) => kind !== 'Pod'))
   const isReplica = (pod: Workload): boolean => {
     const isOwned = pod.kind === 'Pod' && pod.metadata.ownerReferences.length > 0
-    const owner = isOwned ? findWorkloadOfPod(makers.get(pod.namespace) ?? [], pod.name) : undefined
+    const owner = isOwned ? findWorkloadOfPod(ownersByNamespace.get(pod.namespace) ?? [], pod.name) : undefined
     return owner !== undefined && hasTemplateLabels(pod, owner.workload)
   }
   const replicas = latestWorkloads.filter(isReplica)
   const workloads = replicas.length === 0 ? latestWorkloads : latestWorkloads.filter(workload => !isReplica(workload))
-  const services = latest(collect(part => part.services).map(service => ({ ...service, kind: 'Service' })))
+  const services = keepLastByName(collect(part => part.services).map(service => ({ ...service, kind: 'Service' })))
   const namespaces = mergeNamespaces(collect(part => part.namespaces))
   const workloadsByNamespace = groupByNamespace(workloads)
   const servicesByNamespace = groupByNamespace(services)
@@ -162,7 +172,7 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     writtenWorkloads,
     replicas,
     services,
-    routes: latest(collect(part => part.routes)),
+    routes: keepLastByName(collect(part => part.routes)),
     nodes: collect(part => part.nodes),
     cidrGroups: collect(part => part.cidrGroups),
     storage: buildStorage(collect(part => part.storage)),
@@ -195,8 +205,11 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
 /** A cluster without any known objects except policies. */
 export const EMPTY_CLUSTER: ManifestCluster = buildManifestCluster([])
 
-/** Objects whose name the server generates or a template fills in are all different. */
-function latest<T extends { kind: string; namespace: string; name: string; incomplete: boolean }>(
+/**
+ * Keeps the last object for each kind, namespace and name. Unnamed (generateName) and incomplete objects are never
+ * treated as duplicates.
+ */
+function keepLastByName<T extends { kind: string; namespace: string; name: string; incomplete: boolean }>(
   objects: readonly T[],
 ): T[] {
   const named = new Map<string, T>()
@@ -212,7 +225,7 @@ function groupByNamespace<T extends { namespace: string }>(objects: readonly T[]
   return groupBy(objects, ({ namespace }) => namespace)
 }
 
-/** Indexes Namespaces by name. The labels that different files give one add up. Within a file, the last one counts. */
+/** Indexes Namespaces by name. Labels from different files are merged. Within a file, the last definition wins. */
 function mergeNamespaces(namespaces: readonly Namespace[]): Map<string, Namespace> {
   const merged = new Map<string, Namespace>()
   for (const namespace of namespaces) {

@@ -5,13 +5,15 @@ import type { Workload } from './workload.ts'
 
 const workloadsByName = memoizeByObject((workloads: readonly Workload[]) => groupBy(workloads, ({ name }) => name))
 
-/** The pods of a workload that a request names by kind and name. */
 export const findNamedWorkload = (workloads: readonly Workload[], kind: string, name: string): Workload | undefined =>
   workloadsByName(workloads)
     .get(name)
     ?.find(workload => workload.kind === kind)
 
-/** The workload for a pod name: the Pod, a workload with that name, or one whose pods have such names. */
+/**
+ * Resolves a pod name to a workload. Tries a Pod with that name, then a workload with that name, then a workload that
+ * generates such pod names ("web-0").
+ */
 export function findWorkloadOfPod(
   workloads: readonly Workload[],
   name: string,
@@ -23,11 +25,14 @@ export function findWorkloadOfPod(
   if (same) return { workload: same, isWholeWorkload: true }
   // Each suffix has one or two dashes.
   const candidates = [-1, -2].flatMap(end => byName.get(name.split('-').slice(0, end).join('-')) ?? [])
-  const [maker] = candidates.filter(workload => isPodNameOf(name, workload)).sort(byLikelihood)
-  return maker && { workload: maker, isWholeWorkload: false }
+  const [owner] = candidates.filter(workload => isPodNameOf(name, workload)).sort(byLikelihood)
+  return owner && { workload: owner, isWholeWorkload: false }
 }
 
-/** The hash in the name of a Deployment's pod can look like the end of a longer name, or like the time of a CronJob. */
+/**
+ * Prefers the longest name, then CronJobs, because the pattern for a Deployment's hash also matches the end of a longer
+ * name or a CronJob's timestamp.
+ */
 const byLikelihood = (a: Workload, b: Workload): number =>
   b.name.length - a.name.length || Number(b.kind === 'CronJob') - Number(a.kind === 'CronJob')
 
@@ -49,10 +54,10 @@ export const isPodNameOf = (podName: string, { kind, name }: Pick<Workload, 'kin
 
 const suffixOf = (kind: string): RegExp => (Object.hasOwn(SUFFIXES, kind) && SUFFIXES[kind]) || THROUGH_REVISION
 
-/** Pods with these labels, to find their ports. Pods without other labels come first. */
+/** Finds a workload whose pods have these labels, to look up its ports. An exact match is preferred. */
 export function findWorkloadByLabels(workloads: readonly Workload[], labels: Labels): Workload | undefined {
-  const carrying = workloads.filter(workload => hasLabels(workload.labels, labels))
-  return carrying.find(workload => workload.labels.size === labels.size) ?? carrying[0]
+  const matchingWorkloads = workloads.filter(workload => hasLabels(workload.labels, labels))
+  return matchingWorkloads.find(workload => workload.labels.size === labels.size) ?? matchingWorkloads[0]
 }
 
 function hasLabels(labels: Labels, requiredLabels: Labels): boolean {

@@ -5,22 +5,22 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { canBecomeText, hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
 import type { Node } from '../yaml/tree.ts'
 
-/** A source of further objects, which are not known. */
+/** A source of objects that could not be read, such as a remote chart or a failing template. */
 export interface Gap {
-  /** Identifies its source. It is the same in another version of the files, even if lines move or `inputs` change. */
+  /** Identifies the source across versions of the files, even if lines move or `inputs` change. */
   id: string
-  /** What an answer then depends on: "the objects from https://example.com/app.yaml". */
+  /** The phrase that an answer shows after "depends on": "the objects from https://example.com/app.yaml". */
   reason: string
   cause: GapCause
   scope: GapScope
-  /** The one that makes a controller apply them. */
+  /** The object that makes a controller apply the source, such as a HelmRelease. */
   object?: KubernetesObject
-  /** What decides its content. If it has these, a diff compares nothing else. */
+  /** The inputs that determine the source's content. If present, a diff compares only these inputs. */
   inputs?: readonly GapInput[] | undefined
 }
 
 export type GapCause =
-  /** It is on a server. `source` is set if `whichrule download` can get it. */
+  /** A remote source. `source` is set if `whichrule download` can fetch it. */
   | { type: 'remote'; source?: RemoteSource | undefined }
   /** A chart lacks this dependency. */
   | { type: 'dependency'; name: string; source: RemoteSource | undefined }
@@ -32,13 +32,13 @@ export type GapCause =
   | { type: 'failure'; template?: string | undefined }
   /** kustomize rejects a build whose objects were all read. Its scope is empty, so it only becomes a note. */
   | { type: 'rejected'; folder: string; mistake: string }
-  /** `title` is the `changedBy` of the objects that are rendered without these values. */
+  /** Some Helm values are unknown. The objects rendered without them have `title` as their `changedBy`. */
   | { type: 'values'; title: string }
   /** Only the real tool can build it. `paths` are the files that say what it contains. */
   | { type: 'unsupported'; paths?: readonly string[] }
-  /** A rule generates objects for whatever else is in the cluster. */
+  /** A rule generates objects from other objects in the cluster. */
   | { type: 'generation' }
-  /** A limit has left it out. */
+  /** The source was skipped because it exceeded a limit. */
   | { type: 'limit' }
   | ({ type: 'unlisted' } & UnlistedKind)
 
@@ -54,19 +54,22 @@ export interface GapScope {
   namespaces: GapNamespaces
   /** Default: any. */
   kinds?: readonly string[] | undefined
-  /** Those of its NetworkPolicies. Default: both. */
+  /** The policyTypes that its NetworkPolicies can have. Default: both. */
   policyTypes?: readonly string[] | undefined
   /** It only grants permissions to the service accounts with these names. */
   accounts?: readonly string[]
 }
 
-/** Where the objects of a gap are, and the accounts that it binds. Cluster-wide objects are not restricted by this. */
+/**
+ * The namespaces of a gap's objects, and of the service accounts that it binds. This does not restrict cluster-scoped
+ * objects.
+ */
 export type GapNamespaces =
-  /** The files name its namespace. Placeholders stand for what is not known of it: "preview-…". */
+  /** The files name the destination namespace. Unknown parts of the name are placeholders: "preview-…". */
   | { type: 'destination'; name: string }
-  /** The files name none, so it is taken to stay in those of the objects around it. */
+  /** The files name no namespace, so the gap is assumed to use the namespaces of its sibling objects. */
   | { type: 'nearby'; names: readonly string[] }
-  /** The same, before these are known: it stays with the other objects of its target. */
+  /** Like 'nearby', before the namespaces of the target's other objects are known (see `placeNear`). */
   | { type: 'target' }
   | { type: 'all'; except?: string }
 
@@ -80,7 +83,7 @@ export type GapInput = {
   only?: readonly string[]
 } & ({ node: Node | undefined } | { yaml: string } | { text: string })
 
-/** The objects that an answer or a rule reads. What is left out can be anything. */
+/** Describes the objects that a query or rule reads. An omitted field matches everything. */
 export interface ObjectsRead {
   kinds?: readonly string[]
   /** "" and a name with placeholders can be any namespace. */
@@ -89,7 +92,7 @@ export interface ObjectsRead {
   policyType?: string
 }
 
-/** Whether a gap can have one of these objects. Nothing else reads a scope to decide that. */
+/** Checks whether a gap with this scope can contain an object that a query or rule reads. */
 export function canScopeHold(scope: GapScope, { kinds, namespaces, policyType }: ObjectsRead): boolean {
   if (kinds && scope.kinds && !scope.kinds.some(kind => kinds.includes(kind))) return false
   if (policyType && scope.policyTypes && !scope.policyTypes.some(type => type.toLowerCase() === policyType))
@@ -112,15 +115,15 @@ function includesNamespace(namespaces: GapNamespaces, name: string): boolean {
 }
 
 /**
- * Whether a gap can contain an object of one of these kinds. Then nothing of the sort is missing, or misspelled. Without a
- * namespace, the object can be anywhere.
+ * Checks whether any gap can contain an object of these kinds. If so, such an object must not be reported as missing or
+ * misspelled. An empty `namespace` matches all namespaces.
  */
 export const mayBeInGap = ({ gaps }: { gaps: readonly Gap[] }, kinds: readonly string[], namespace = ''): boolean =>
   gaps.some(({ scope }) => canScopeHold(scope, { kinds, namespaces: [namespace] }))
 
 /**
- * The scope of what is installed into a namespace, as far as its name is fixed: "preview-{{number}}" is any that starts
- * with "preview-". If nothing of it is fixed, the result is `fallback`.
+ * Returns the scope of a source that is installed into `namespace`. Variables act as wildcards: "preview-{{number}}"
+ * matches any name that starts with "preview-". Returns `fallback` if the name is invalid or has no literal part.
  */
 export function scopeOfDestination(namespace: string, fallback = IN_TARGET): GapScope {
   const name = maskVariables(namespace)
@@ -128,7 +131,7 @@ export function scopeOfDestination(namespace: string, fallback = IN_TARGET): Gap
   return isFixed ? { ...fallback, namespaces: { type: 'destination', name } } : fallback
 }
 
-/** Makes a placeholder of what nothing has substituted in a name: "${team}-jobs", or "preview-{{number}}". */
+/** Replaces unresolved variables with a placeholder, as in "${team}-jobs" or "preview-{{number}}". */
 const maskVariables = (name: string): string => name.replace(/\{\{.*\}\}|\$\{.*\}/s, PLACEHOLDER)
 
 /** Adds the namespaces of the objects around a gap, unless its scope does not depend on them. */
@@ -140,7 +143,7 @@ export function placeNear(gap: Gap, names: readonly string[]): Gap {
   return { ...gap, scope: { ...gap.scope, namespaces: { type: 'nearby', names: allNames } } }
 }
 
-/** The one namespace into which the files install it, if they name one. */
+/** Returns the namespace that a gap is installed into, if it is fully known. */
 export const destinationOf = ({ scope: { namespaces } }: Gap): string | undefined =>
   namespaces.type === 'destination' && !hasPlaceholder(namespaces.name) ? namespaces.name : undefined
 
@@ -154,7 +157,7 @@ export const canBeDownloaded = (gap: Gap): boolean => remoteSourceOf(gap) !== un
 export const listUnknownValues = (gaps: readonly Gap[]): string[] =>
   gaps.flatMap(({ cause }) => (cause.type === 'values' ? cause.title : []))
 
-/** Whether a target lacks objects that it should have, and not only what is elsewhere. */
+/** Checks whether a gap comes from a failed build or an exceeded limit, as opposed to an unavailable source. */
 export const isBuildError = ({ cause }: Gap): boolean => ['failure', 'rejected', 'limit'].includes(cause.type)
 
 /** The text of the template that fails. */

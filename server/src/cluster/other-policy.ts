@@ -4,8 +4,8 @@ import { displayText } from '../yaml/placeholder.ts'
 import { CLUSTER_WIDE_KINDS, hasUnknownVersion } from './network-policy-kinds.ts'
 
 /**
- * A policy of Calico or Antrea, or one in an unknown version of its API. It is not evaluated, and can allow or deny whatever the
- * other policies say.
+ * A Calico or Antrea policy, or a policy with an unknown API version. It is not evaluated, and can override any verdict
+ * of the other policies.
  */
 export interface OtherPolicy {
   object: KubernetesObject

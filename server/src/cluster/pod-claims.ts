@@ -1,4 +1,4 @@
-/** How the volume of a pod leads to its claim, and from there to a PersistentVolume or a StorageClass. */
+/** Resolves a pod's volume to its claim, and the claim to a PersistentVolume or StorageClass. */
 
 import { isPodNameOf } from './find-workload.ts'
 import type { PodVolume } from './pod-storage.ts'
@@ -28,7 +28,10 @@ export const findClassOfClaim = ({ className }: ClaimSpec, { classes }: Storage)
     ? classes.find(storageClass => storageClass.isDefault)
     : classes.find(storageClass => storageClass.name === className)
 
-/** Lists the volumes of a workload, so that an error which names a PersistentVolume can lead to one of them. */
+/**
+ * Lists a workload's volumes with their PersistentVolumes, so that an error that names a PersistentVolume can be traced
+ * to the pod's volume.
+ */
 export const listVolumeNames = (workload: Workload, storage: Storage): VolumeNames[] =>
   readPodStorage(workload).volumes.map(volume => {
     const { name } = volume
@@ -48,7 +51,7 @@ function findBoundVolumes(volume: ClaimedVolume, workload: Workload, storage: St
   })
 }
 
-/** Lists the claims of a namespace that name a PersistentVolume, or that one names in its claimRef. */
+/** Lists the bound claims of a namespace, from both the claims' volumeName and the PersistentVolumes' claimRef. */
 function listBoundClaims(namespace: string, storage: Storage): { claim: string; persistentVolume: string }[] {
   const byClaimRef = storage.volumes
     .filter(({ claim }) => claim.startsWith(`${namespace}/`))

@@ -32,7 +32,10 @@ export const hasTemplateLabels = (pod: Workload, { labels }: Workload): boolean 
   [...labels].every(([key, value]) => pod.labels.get(key) === value) &&
   [...pod.labels.keys()].every(key => labels.has(key) || CONTROLLER_LABELS.has(key))
 
-/** The labels of a workload's running pods, or of one of them, and the keys that the files do not decide. */
+/**
+ * Returns the runtime labels of a workload's pods, or of the pod `podName`, including labels that controllers add.
+ * `openKeys` are the labels whose presence or value the files do not determine.
+ */
 export function labelsOfRunningPods(
   workload: Workload,
   podName?: string,

@@ -39,7 +39,10 @@ const POD_TEMPLATE_KEYS = ['template', 'podTemplate']
 /** Whether an object is a Pod or has a pod template, like a Deployment, an Argo Rollout or a DeploymentConfig. */
 export const isWorkload = (object: KubernetesObject): boolean => findPodPath(object) !== undefined
 
-/** A MachineDeployment also has a selector and a template with labels, but the spec in it is not that of a pod. */
+/**
+ * Checks by heuristic whether `spec[key]` of a custom resource is a pod template. It needs containers, or labels and a
+ * selector without any other spec. That excludes a MachineDeployment.
+ */
 function hasPodTemplate({ root, path }: KubernetesObject, key: string): boolean {
   const spec = createReader(root, path).struct('spec')
   const template = spec?.struct(key)
@@ -50,7 +53,10 @@ function hasPodTemplate({ root, path }: KubernetesObject, key: string): boolean 
   return !hasOtherSpec && spec.given('selector') && template.struct('metadata')?.given('labels') === true
 }
 
-/** Parts of the names of kinds. Dashboards and alerts have these words too, so they only count after the key. */
+/**
+ * Substrings of relevant kinds. They are only matched after "kind:", because dashboards and alerts also contain these
+ * words.
+ */
 const KINDS = [
   ...Object.keys(POD_PLACES),
   'Namespace',

@@ -29,7 +29,10 @@ const READERS: Partial<Record<string, ReadTargets>> = {
   'monitoring.coreos.com PrometheusAgent': prometheus,
 }
 
-/** undefined if the object makes neither kube-apiserver nor Prometheus connect to pods. */
+/**
+ * Reads a webhook, APIService, monitor or Prometheus as a route from kube-apiserver or Prometheus to pods; undefined
+ * for other objects.
+ */
 export function readCallerRoute(object: KubernetesObject): Route | undefined {
   const { kind = '', apiVersion = '' } = object
   const read = READERS[`${groupOfApiVersion(apiVersion)} ${kind}`]
@@ -53,9 +56,13 @@ const calledByApiServer = (clients: readonly (StructReader | undefined)[]): Retu
     })),
 })
 
-/** The namespace of a backend that is in all of them. */
+/** Marks a backend that is selected in all namespaces. */
 export const ANY_NAMESPACE = '*'
 
+/**
+ * Creates a reader for a ServiceMonitor or PodMonitor, with one backend per endpoint and namespace. Skips endpoints
+ * whose relabelings can filter or redirect the scrape.
+ */
 function monitor(key: string, selected: 'services' | 'pods'): ReadTargets {
   return (reader, home) => {
     const spec = reader.struct('spec')

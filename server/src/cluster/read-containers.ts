@@ -24,7 +24,10 @@ export interface PlacedText {
   path: Path
 }
 
-/** Read only when needed. */
+/**
+ * Reads a workload's service account, container strings and hostPaths. They are not part of `Workload`, so that they
+ * are only read on demand.
+ */
 export function readPodTexts(workload: Workload): PodTexts {
   const spec = readPodSpec(workload)
   const hostPaths = spec.items('volumes').flatMap(({ node, path }) => {

@@ -57,7 +57,7 @@ export function expandVariable(text: string, container: StructReader, podNamespa
   return fieldPath === 'metadata.namespace' ? podNamespace : variable?.optionalText('value')
 }
 
-/** Whether the program may use another identity or API server than its pod. */
+/** Checks whether a container overrides the in-cluster configuration, and so may use another identity or API server. */
 export const hasKubeconfig = (container: StructReader): boolean =>
   readFlags(container).some(({ name }) => API_SERVER_FLAG.test(name)) ||
   container.structs('env').some(variable => variable.text('name') === 'KUBECONFIG')

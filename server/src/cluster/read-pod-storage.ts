@@ -5,7 +5,9 @@ import type { PodStorage, PodVolume } from './pod-storage.ts'
 import { readClaimSpec } from './read-storage.ts'
 import type { Workload } from './workload.ts'
 
-/** Read only when needed, because most checks do not need volumes. */
+/**
+ * Reads a workload's volumes and mount settings. They are not part of `Workload`, because most checks do not need them.
+ */
 export function readPodStorage(workload: Workload): PodStorage {
   const { object, kind } = workload
   const reader = createReader(object.root, object.path)
@@ -19,7 +21,7 @@ export function readPodStorage(workload: Workload): PodStorage {
     uid: kind === 'Pod' ? workload.metadata.uid : '',
     serviceAccountName: spec.text('serviceAccountName') || spec.text('serviceAccount') || 'default',
     fsGroup: security?.integer('fsGroup'),
-    seLinuxOptionsFor: labelOptions(spec, security),
+    seLinuxOptionsFor: createSeLinuxLookup(spec, security),
     seLinuxChangePolicy: security?.text('seLinuxChangePolicy') ?? '',
     // updateStorage of the StatefulSet controller: a claim replaces a volume with the same name.
     volumes: [...volumes.filter(({ name }) => !templates.some(template => template.name === name)), ...templates],
@@ -69,10 +71,10 @@ const readTemplates = (spec: StructReader | undefined): PodVolume[] =>
   })
 
 /**
- * The options of the first container that mounts a volume, or else those of the pod. If no container mounts it, those of the
- * pod, or else of the first container with options.
+ * Returns a lookup for a volume's SELinux options. The first container that mounts the volume takes precedence over the
+ * pod. For an unmounted volume, the pod takes precedence over the first container with options.
  */
-function labelOptions(spec: StructReader, security: StructReader | undefined): PodStorage['seLinuxOptionsFor'] {
+function createSeLinuxLookup(spec: StructReader, security: StructReader | undefined): PodStorage['seLinuxOptionsFor'] {
   const ofPod = optionsIn(security)
   const containers = [...spec.items('initContainers'), ...spec.items('containers')].map(({ node, path }) => {
     const container = createReader(node, path)

@@ -6,7 +6,7 @@ import { nodeAt } from '../yaml/locate.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
 import type { Target } from './targets.ts'
 
-/** The text of a configuration with one more target, or with this one in place of another. undefined if it cannot be edited. */
+/** Returns the configuration text with the target `name` added or replaced; undefined if the text cannot be edited. */
 export function addTargetToConfig(given: string, name: string, target: Target): string | undefined {
   const text = parseDocument(given).root ? given : `${given.replace(/[^\n]$/, '$&\n')}targets:\n`
   const document = parseDocument(text)

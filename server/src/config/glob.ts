@@ -27,7 +27,10 @@ function segmentMatches(pattern: string, segment: string): boolean {
   return wildcard([...pattern], [...segment], '*', (wanted, char) => wanted === '?' || wanted === char)
 }
 
-/** Greedy: on a mismatch, only the last `star` matches one more item. */
+/**
+ * Matches `items` against a pattern in which `star` stands for any number of items. On a mismatch, it backtracks only
+ * to the last `star`.
+ */
 function wildcard(
   pattern: readonly string[],
   items: readonly string[],

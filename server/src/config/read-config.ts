@@ -71,7 +71,7 @@ interface PlainFinding extends Pick<ConfigFinding, 'message' | 'path' | 'fix'> {
 
 function toProblem(uri: string, document: StreamDocument, { rule, message, path, span, fix }: PlainFinding): Problem {
   const range = rangeOfSpan(document, span)
-  // What the settings say changes nothing in a cluster.
+  // These fixes are always safe, because Whichrule's settings do not affect a cluster.
   const fixes = fix
     ? [{ title: fix.title, preferred: true, safe: true, edits: [{ uri, range, newText: fix.newText }] }]
     : []

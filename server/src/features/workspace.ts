@@ -1,4 +1,4 @@
-/** The functions of the library that are about several files. */
+/** The library functions that operate on a set of files. */
 
 import type { Allowance, AllowOptions } from '../api/allow.ts'
 import type { Diff, DiffOptions } from '../api/diff.ts'
@@ -22,10 +22,10 @@ import { listConnections } from './query/reach.ts'
 import { listTargets } from './query/targets.ts'
 
 /**
- * Opens files for any number of questions. Each file is read when a question first needs it, and only once. Of several files
- * with the same URI, the last one counts. It never throws, and neither do its methods.
+ * Creates a workspace for running several queries on the same files. Files are parsed lazily and cached. If several
+ * files have the same URI, the last file wins. Neither this function nor the workspace's methods throw.
  *
- * @param options The defaults for all questions.
+ * @param options The defaults for all queries.
  * @example
  * const workspace = openWorkspace([{ uri: 'policies.yaml', text }], { namespace: 'shop' })
  * workspace.explain('shop/web -> shop/db 5432')[0]?.verdict // 'Denied: shop/default-deny denies all ingress of shop/db'
@@ -40,7 +40,7 @@ export const openWorkspace = (files: readonly SourceText[], options: WorkspaceOp
     options,
   )
 
-/** The library's API for one snapshot. The options of each call are added to `defaults`. */
+/** Implements `Workspace` for a snapshot. The options of each call override `defaults`. */
 function createWorkspaceApi(snapshot: Snapshot, defaults: WorkspaceOptions): Workspace {
   return {
     withFile(uri, text) {

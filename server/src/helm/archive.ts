@@ -7,7 +7,10 @@ import type { RepositoryBudget } from './repository-budget.ts'
 import { untar } from './tar.ts'
 import type { ChartFile } from './types.ts'
 
-/** In small steps, because each byte can become a thousand. undefined if the budget is too small. */
+/**
+ * Decompresses in small chunks to stop a gzip bomb early, because each byte can expand to a thousand. Returns undefined
+ * if the budget runs out.
+ */
 function gunzip(packed: Uint8Array, budget: RepositoryBudget): Uint8Array | undefined {
   const chunks: Uint8Array[] = []
   let length = 0
@@ -31,14 +34,15 @@ function gunzip(packed: Uint8Array, budget: RepositoryBudget): Uint8Array | unde
 
 const decode = (bytes: Uint8Array): string => new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
 
-/** Helm rejects the archive, or what it makes of it is not known. */
+/** The archive has a path that Helm rejects, or conflicting files with the same path. */
 export class ArchivePathError extends Error {}
 
 const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf]
 
 /**
- * The files of a chart's tar archive by their paths in the chart, like LoadArchiveFiles in Helm. Throws if one cannot
- * be read. Of two files with one path, Helm uses the first, the last or both, depending on what they are.
+ * Returns the files of a chart's tar archive by chart-relative path, like Helm's LoadArchiveFiles. Throws for an
+ * unreadable file, and for different files with the same path, where Helm uses the first, the last or both, depending
+ * on the file type.
  */
 export function readArchiveFiles(tar: Uint8Array): Map<string, Uint8Array> {
   const files = new Map<string, Uint8Array>()
@@ -74,10 +78,12 @@ function toPathInArchive(name: string): string {
   return path
 }
 
-/** Templates and values are parsed as a whole before the first step, and take far more memory than their text. */
+/**
+ * Matches the files that are parsed in full before rendering starts. Their trees take far more memory than their text.
+ */
 const IS_PARSED = /\/templates\/|\/(?:values|Chart|requirements)\.yaml$/
 
-/** About one for every two words and signs. */
+/** Estimates the number of nodes that parsing creates, as one per two tokens. */
 function estimateValues(bytes: Uint8Array): number {
   const startsValue = (byte: number) => byte <= SPACE || SIGNS.has(byte)
   let count = 0
@@ -90,14 +96,17 @@ const SIGNS = new Set(new TextEncoder().encode(',[{(|'))
 
 const contents = new WeakMap<ChartFile, { files: ChartFile[]; size: number; values: number }>()
 
-/** The files, whose paths continue that of the archive; or why it cannot be read. */
+/**
+ * Unpacks a chart archive and charges the repository's budget. Returns its files, with the archive's path as their
+ * prefix, or the reason for the failure. Results are cached.
+ */
 export function unpackChartArchive(
   archive: ChartFile,
   budget: RepositoryBudget,
 ): ChartFile[] | 'damaged' | 'too large' {
   const known = contents.get(archive)
   if (known) {
-    // It was unpacked for an earlier version of the other files, and still takes its memory.
+    // A cached archive still takes memory, so each new budget is charged for it once.
     const isPaid =
       budget.unpacked.has(archive) ||
       (budget.charge('unpackedBytes', known.size) && budget.charge('output', known.values))

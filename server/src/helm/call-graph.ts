@@ -1,4 +1,4 @@
-/** Which conditions and includes lead to a statement of a chart, as far as the text of its templates tells. */
+/** A static call graph of a chart's templates: which conditions and includes lead to each statement. */
 
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject } from '../base/memoize.ts'
@@ -8,7 +8,7 @@ import type { Branch } from './template/execute.ts'
 import type { Control, Operand, Pipeline, Statement } from './template/parse.ts'
 import type { ChartFile } from './types.ts'
 
-/** A statement, and what is around it. */
+/** A statement with its file, its "define" block and its enclosing control statement. */
 export interface PlacedStatement {
   statement: Statement
   file: ChartFile
@@ -19,7 +19,7 @@ export interface PlacedStatement {
 
 export interface CallGraph {
   statementsIn(file: ChartFile): readonly PlacedStatement[]
-  /** Those of all templates, also of subcharts. */
+  /** The statements of all templates, including subcharts. */
   statements: readonly PlacedStatement[]
   /** The statements that can include a "define" by its name. */
   callersOf(definition: string): readonly PlacedStatement[]
@@ -75,6 +75,7 @@ const BRANCHES: readonly Branch[] = ['body', 'otherwise']
 
 export const isControlStatement = (statement: Statement): statement is Control => 'otherwise' in statement
 
+/** Walks up from a statement through its enclosing branches and its callers, to the template files that can run it. */
 function findPath(
   targetStatement: PlacedStatement,
   callersOf: (definition: string) => readonly PlacedStatement[],
@@ -93,7 +94,7 @@ function findPath(
   return { templates: new Set(Array.from(callSites, ({ file }) => file)), callSites, branches }
 }
 
-/** With those in parentheses. */
+/** Lists a statement's operands, including the operands of parenthesized pipelines. */
 export function listOperands(statement: Statement): Operand[] {
   const operandsOf = ({ commands }: Pipeline) => commands.flatMap(({ head, args }) => [head, ...args])
   const operands = 'pipeline' in statement && statement.pipeline ? operandsOf(statement.pipeline) : []
@@ -102,7 +103,7 @@ export function listOperands(statement: Statement): Operand[] {
   return operands
 }
 
-/** Each of its texts can be the name of a definition. */
+/** Lists the template names that a statement may include. Conservatively, every string constant counts. */
 function namesIn(statement: Statement): string[] {
   const texts = listOperands(statement).flatMap(operand =>
     operand.type === 'constant' && typeof operand.value === 'string' ? operand.value : [],

@@ -11,21 +11,27 @@ export interface Chart {
   folder: string
   name: string
   isLibrary: boolean
-  /** The folders of the charts that it takes in, at any depth, from charts/ or with file://. Borrowed ones are not listed. */
+  /**
+   * The folders of all transitive subcharts from charts/ or file://. Excludes archives and borrowed charts (see
+   * `isBorrowed`).
+   */
   subchartFolders: readonly string[]
-  /** Those of them that are unpacked copies of a chart from a server. The others are written in these files. */
+  /** The subchart folders that are unpacked copies of a remote chart, as opposed to local source. */
   vendoredFolders: readonly string[]
   /** The names and aliases of its dependencies, at any depth. */
   dependencies: readonly string[]
-  /** The dependencies that it lacks and that can be downloaded, also those that its values disable. */
+  /** The missing dependencies that can be downloaded, even if the values disable them. */
   missingSources: readonly RemoteChart[]
-  /** Every file that a rendering can read. As long as these are the same, so is the chart. */
+  /** Every file that rendering can read. The chart is unchanged as long as these files are. */
   files: readonly ChartFile[]
   loaded: LoadedChart
   budget: RepositoryBudget
 }
 
-/** Reads no template and no values yet. undefined if the folder has no Chart.yaml. */
+/**
+ * Loads a chart and its subcharts without parsing templates or values. Returns undefined if the folder has no
+ * Chart.yaml.
+ */
 export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefined {
   const loader = createChartLoader(files)
   const loaded = loadChartFolder(loader, folder, { parents: [], isBorrowed: false })

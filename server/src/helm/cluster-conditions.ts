@@ -1,6 +1,6 @@
 /**
- * Finds the conditions of a chart that values alone do not decide, from the syntax of its templates. cluster-reads.ts follows
- * the same reads through a rendering, but it cannot see a statement that no rendering reaches.
+ * Statically finds the chart conditions that depend on the cluster, the release or randomness, and not only on values.
+ * cluster-reads.ts tracks such reads at render time, but cannot see statements that never run.
  */
 
 import { groupBy } from '../base/group-by.ts'
@@ -45,7 +45,10 @@ export function onlyDecidesName(statement: Statement): boolean {
   })
 }
 
-/** The statements whose result can depend on the cluster, the release or chance: directly, or through a variable or an include. */
+/**
+ * Finds the statements that can depend on the cluster, the release or randomness, directly or through a variable or an
+ * include.
+ */
 const findClusterReaders = memoizeByObject((graph: CallGraph): ReadonlySet<PlacedStatement> => {
   const variableKey = ({ file, definition }: PlacedStatement, slot: number) => `${file.path} ${definition} ${slot}`
   const usesByVariable = groupBy(
@@ -77,7 +80,10 @@ const findClusterReaders = memoizeByObject((graph: CallGraph): ReadonlySet<Place
 const listSlots = (statement: Statement): readonly number[] =>
   ('pipeline' in statement && statement.pipeline?.slots) || []
 
-/** Whether every way to a statement passes a condition that depends on the cluster, the release or chance. */
+/**
+ * Checks whether every path to a statement is guarded by a condition that depends on the cluster, the release or
+ * randomness.
+ */
 export function isBehindClusterCondition(targetStatement: PlacedStatement, graph: CallGraph): boolean {
   const readers = findClusterReaders(graph)
   const isGuarded = (placed: PlacedStatement) =>

@@ -1,6 +1,6 @@
 /**
- * Finds the changes whose effect depends on the cluster or on chance, by following such reads through a rendering.
- * Like `helm template`, a rendering only shows one of their results.
+ * Finds chart changes whose effect depends on the cluster or on randomness (`lookup`, `.Capabilities`, `randAlpha`), by
+ * taint tracking during a rendering. Like `helm template`, a rendering shows only one possible result of such a change.
  */
 
 import type { Task } from '../base/task.ts'
@@ -16,7 +16,7 @@ import { type Dict, isDict, type Value } from './value.ts'
 export interface Changes {
   /** The statements on changed lines. */
   edited: ReadonlySet<Statement>
-  /** Those that may read a changed value or file. */
+  /** The statements that may read a changed value or file. */
   reading: ReadonlySet<Statement>
   /** The statements that read .Release.IsInstall or IsUpgrade, and that the caller renders for both cases. */
   renderedBothWays: ReadonlySet<Statement>
@@ -24,13 +24,13 @@ export interface Changes {
   isWritten(statement: Statement): boolean
 }
 
-/** What a result depends on. */
+/** The taint flags of a result. */
 interface Dependence {
   readsCluster?: boolean
   /** The cluster is read by a text that `tpl` runs. */
   readsInTpl?: boolean
   isChanged?: boolean
-  /** A change and a read of the cluster have met in one statement. */
+  /** A single statement depends on both a change and a cluster read. */
   isUndecided?: boolean
 }
 
@@ -46,7 +46,7 @@ const READS_CLUSTER: Dependence = { readsCluster: true }
 export const UNPREDICTABLE_FUNCTION =
   /^(?:lookup|getHostByName|now|ago|shuffle|uuidv4|htpasswd|bcrypt|encryptAES|rand.*|gen.*)$/
 
-/** They hand a map on, or only look up keys that are reported on their own. */
+/** These functions do not read a whole map. They pass it along, or access single keys, which are tracked separately. */
 const PASSING_FUNCTION = /^(?:include|tpl|dict|list|set|unset|index|get|dig)$/
 
 const WRITING_FUNCTION = /^(?:set|unset|merge\w*|mustMerge\w*)$/
@@ -65,13 +65,13 @@ const ANY_KEY = Symbol('any key')
 /** A statement that is running. */
 interface Activation {
   statement: Statement
-  /** Of its own operands. */
+  /** The taint from the statement's own operands. */
   direct: Dependence
-  /** Of the templates that it has run. */
+  /** The taint from the templates that the statement included. */
   included: Dependence
-  /** Of the conditions and calls around it. */
+  /** The taint from the enclosing conditions and calls. */
   context: Dependence
-  /** Its condition is evaluated, so further statements are those of a branch. */
+  /** The condition has been evaluated, so nested statements belong to a branch and not to an include. */
   isInBranch: boolean
 }
 
@@ -91,7 +91,7 @@ export function* findUndecidedStatements(
     const plan = planRendering(chart, release)
     return { templates: plan.templates, definitions: collectDefinitions(plan) }
   })
-  // A chart or template that fails is a gap of its rendering.
+  // The normal rendering already reports a failing chart or template as a gap.
   if (prepared instanceof RenderError) return follower.undecided
   for (const template of prepared.templates) {
     if (budget.steps < 0) break
@@ -104,6 +104,10 @@ export function* findUndecidedStatements(
   return budget.steps < 0 ? undefined : follower.undecided
 }
 
+/**
+ * Propagates taint through statements, variables and map entries while templates run, and collects the undecided
+ * statements.
+ */
 class ReadFollower implements Tracer {
   readonly undecided = new Set<Statement>()
   readonly running: Activation[] = []
@@ -129,7 +133,8 @@ class ReadFollower implements Tracer {
     const { edited, reading, isWritten } = this.changes
     const combined = join(direct, included)
     const isChanged = direct.isChanged || edited.has(statement) || reading.has(statement)
-    // An include that gets a changed value, such as an image, can print a whole workload. Its statements count on their own.
+    // An include that is passed a changed value, such as an image, can print a whole workload. The included statements
+    // are judged individually instead.
     const isOnlyPassed = isInclude(statement) && !edited.has(statement)
     const meetsRead = isOnlyPassed ? direct.readsCluster || combined.readsInTpl : combined.readsCluster
     return {

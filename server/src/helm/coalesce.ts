@@ -15,7 +15,7 @@ export interface Instance {
   chart: LoadedChart
   name: string
   defaults: Dict
-  /** Those that are enabled. */
+  /** The enabled dependencies. */
   dependencies: readonly Dependency[]
   children: Instance[]
 }
@@ -35,6 +35,7 @@ function valuesOf(file: ChartFile | undefined, isArchived = false): Dict {
   return values
 }
 
+/** Merges a release's values files, inline values and --set arguments. Later layers take precedence. */
 function userValuesOf({ values: layers }: Release): Dict {
   let values: Dict = new Map()
   for (const layer of layers) {
@@ -50,6 +51,7 @@ function userValuesOf({ values: layers }: Release): Dict {
   return values
 }
 
+/** Builds the tree of chart instances: one per dependency alias, and one per subchart that no dependency lists. */
 function instantiate(chart: LoadedChart, name: string): Instance {
   const { subcharts, dependencies } = chart
   spendSteps(100 + subcharts.length * dependencies.length)
@@ -71,7 +73,10 @@ function removeNulls(dict: Dict): void {
   }
 }
 
-/** Adds what `target` lacks. Unless nulls are kept, one in `target` deletes a key that `source` has. */
+/**
+ * Recursively adds the keys of `source` that `destination` lacks. Unless `keepsNulls` is set, a null in `destination`
+ * deletes a key for which `source` has a value.
+ */
 function fillIn(destination: Dict, source: Dict, keepsNulls: boolean): Dict {
   for (const [key, item] of source) {
     const targetValue = destination.get(key)?.value
@@ -82,6 +87,7 @@ function fillIn(destination: Dict, source: Dict, keepsNulls: boolean): Dict {
   return destination
 }
 
+/** Merges the parent's `global` values into a subchart's values. The parent takes precedence. */
 function passGlobals(child: Dict, parent: Dict): void {
   const [childGlobals, inherited] = [child, parent].map(values => (values.get('global') ?? { value: new Map() }).value)
   if (!isDict(childGlobals) || !isDict(inherited)) return
@@ -126,7 +132,7 @@ function isEnabled({ fields }: Dependency, values: Dict, path: readonly string[]
   return decided ?? (tags.includes(true) || !tags.includes(false))
 }
 
-/** The keys that can be on the way to a condition or a tag of a chart or its subcharts. */
+/** Lists every key that can appear in the path of a dependency's condition or tag, including subcharts. */
 const listToggleKeys = ({ name, dependencies, subcharts }: LoadedChart): string[] => [
   name,
   ...dependencies.flatMap(({ key, fields }) => [
@@ -145,8 +151,8 @@ function pickKeys(dict: Dict, keys: ReadonlySet<string>): Dict {
 }
 
 /**
- * Returns `coalesce` for only those values that conditions and tags can read. Helm copies all, but the subcharts that are
- * off can have most of them, and a search for values does this hundreds of times.
+ * Returns a faster `coalesce` that handles only the values that conditions and tags can read. Helm copies all values,
+ * but most can belong to disabled subcharts, and the search in cover.ts coalesces hundreds of times.
  */
 const createToggleCoalescer = memoizeByObject((root: LoadedChart) => {
   const keys = new Set(['global', 'tags', ...listToggleKeys(root)])
@@ -170,6 +176,7 @@ function removeDisabled(instance: Instance, given: Dict, path: readonly string[]
   for (const child of instance.children) removeDisabled(child, values, [...path, child.name], root)
 }
 
+/** Applies each dependency's `import-values` to its parent's defaults, starting with the deepest subcharts. */
 function importValues(instance: Instance): void {
   for (const child of instance.children) importValues(child)
   if (instance.dependencies.length === 0) return
@@ -193,7 +200,7 @@ function importValues(instance: Instance): void {
   instance.defaults = fillIn(values, imported, true)
 }
 
-/** The values are a copy, which templates can change. */
+/** Resolves a release's enabled subcharts and final values. The values are a copy, so templates can mutate them. */
 export function instantiateRelease(chart: LoadedChart, release: Release): { root: Instance; values: Dict } {
   const root = instantiate(release.defaults ? { ...chart, files: withoutValues(chart.files) } : chart, chart.name)
   if (release.defaults) root.defaults = release.defaults.map(file => valuesOf(file)).reduce(mergeValueLayers, new Map())

@@ -1,4 +1,4 @@
-/** Finds values with which a chart runs certain statements, like the inputs of tests that cover changed code. */
+/** Searches for values that make a chart run given statements, like generating test inputs to cover changed code. */
 
 import { distinctBy } from '../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
@@ -13,9 +13,9 @@ import type { ChartFile, Release } from './types.ts'
 
 export interface CoverageGoal {
   targetStatement: PlacedStatement
-  /** The values that decide it are wanted too: for a condition those of its other branch, and for an action its booleans. */
+  /** Also search for values that change the statement's result: a condition's other branch, or an action's booleans. */
   needsBothBranches: boolean
-  /** It has not changed itself, so nothing is missed if no values reach it. */
+  /** The statement itself is unchanged, so it is not reported if no values reach it. */
   isOptional?: boolean
 }
 
@@ -29,12 +29,12 @@ export interface Coverage {
 export interface CoveringValues {
   /** The arguments of --set. */
   set: string[]
-  /** The same, by path and value. */
+  /** The --set arguments in structured form. */
   assignments: readonly Assignment[]
   /** The statements that the values are for. */
   targetStatements: PlacedStatement[]
   isMadeUp: boolean
-  /** The values make a target run, or make its condition true. Otherwise they only disable the block of a target. */
+  /** The values make a target statement run, or make its condition true. If false, they only disable its block. */
   enablesTarget: boolean
 }
 
@@ -44,7 +44,10 @@ interface Flip {
   disablesBlock: boolean
 }
 
-/** undefined if a template fails with these values. */
+/**
+ * Runs templates with extra assignments and records their branches; undefined if a template fails or the budget is
+ * exhausted.
+ */
 type Trace = (assignments: readonly Assignment[], templates: ReadonlySet<ChartFile>) => BranchTrace | undefined
 
 interface Attempt {
@@ -52,7 +55,11 @@ interface Attempt {
   trace: BranchTrace
 }
 
-/** Once the budget of the whole search is used up, its steps are negative, and the remaining goals are not reached. */
+/**
+ * Finds sets of --set arguments that together run every goal statement, reusing earlier sets where possible. `search`
+ * is the budget for all goals. Once its steps are negative, further searches fail and their goals are reported as
+ * unreached.
+ */
 export function* coverStatements(
   chart: LoadedChart,
   release: Release,
@@ -92,7 +99,8 @@ export function* coverStatements(
     const path = graph.pathTo(targetStatement)
     const trace = createTrace(chart, release, repository, search)
     const known = successes.find(attempt => attempt.trace.reached.has(targetStatement.statement))
-    const success = known ?? (hasRoom && !isHopeless ? yield* reach(targetStatement.statement, path, trace) : undefined)
+    const success =
+      known ?? (hasRoom && !isHopeless ? yield* findValuesToReach(targetStatement.statement, path, trace) : undefined)
     if (!success) {
       if (!isOptional) unreached.push(targetStatement)
       continue
@@ -100,7 +108,7 @@ export function* coverStatements(
     if (!known) successes.push(success)
     addRendering(success.assignments, targetStatement, true)
     if (!needsBothBranches) continue
-    const flips = hasRoom ? yield* flipsOf(targetStatement.statement, success, path, trace) : undefined
+    const flips = hasRoom ? yield* findFlips(targetStatement.statement, success, path, trace) : undefined
     if (!flips && !isOptional) undecided.push(targetStatement)
     for (const { assignments, disablesBlock } of flips ?? [])
       addRendering(assignments, targetStatement, isOptional || !disablesBlock)
@@ -113,7 +121,7 @@ const isSameBranch = (a: PlacedStatement, b: PlacedStatement): boolean =>
 
 export const formatAssignment = ({ path, text }: Assignment): string => `${path}=${text}`
 
-/** All attempts for one statement share their steps. */
+/** Creates the trace function for one goal. All of its calls share one render budget. */
 function createTrace(chart: LoadedChart, release: Release, repository: RepositoryBudget, search: Budget): Trace {
   const budget = createRenderBudget()
   return (assignments, templates) => {
@@ -128,14 +136,17 @@ function createTrace(chart: LoadedChart, release: Release, repository: Repositor
   }
 }
 
-/** The assignments with one more, for each alternative whose value is not set yet. */
+/** Returns one extended copy of `assignments` for each alternative whose path is not set yet. */
 const extensionsOf = (assignments: readonly Assignment[], alternatives: readonly Assignment[]): Assignment[][] =>
   distinctBy(alternatives, formatAssignment)
     .filter(alternative => !assignments.some(({ path }) => path === alternative.path))
     .map(alternative => [...assignments, alternative])
 
-/** A best-first search. It goes on from the values that pass the most conditions on the way, and of these from the fewest. */
-function* reach(
+/**
+ * Finds values that make a statement run, by best-first search. Prefers the candidates that pass the most conditions on
+ * the path to the statement, and then those with the fewest assignments.
+ */
+function* findValuesToReach(
   targetStatement: Statement,
   { templates, branches }: PathToStatement,
   trace: Trace,
@@ -157,34 +168,45 @@ function* reach(
       onTheWay.filter(({ control }) => !passed.has(control)),
       ({ control }) => control,
     )
-    const isOff = result.reached.size === 0
-    const alternatives = isOff ? result.ofDependencies : blocking.flatMap(decision => decision.alternatives())
-    const progress = passed.size + (isOff ? 0 : 1)
+    const isDisabled = result.reached.size === 0
+    const alternatives = isDisabled ? result.ofDependencies : blocking.flatMap(decision => decision.alternatives())
+    const progress = passed.size + (isDisabled ? 0 : 1)
     queue.push(...extensionsOf(assignments, alternatives).map(extended => ({ assignments: extended, progress })))
   }
   return undefined
 }
 
-/** `true` is no real value for a missing key that the template also prints, such as a host name. */
+/**
+ * Marks an assignment as made up if its key is new and the template also uses it as data. For example, `true` is not a
+ * realistic host name.
+ */
 const markMadeUp = (assignments: readonly Assignment[], { usedAsValues }: BranchTrace): Assignment[] =>
   assignments.map(assignment =>
     assignment.isNew && usedAsValues.has(assignment.path) ? { ...assignment, isMadeUp: true } : assignment,
   )
 
-/** undefined if there are too many values to try. */
-function* flipsOf(statement: Statement, start: Attempt, path: PathToStatement, trace: Trace): Task<Flip[] | undefined> {
-  if (isControlStatement(statement)) return yield* flip(statement, start, path, trace)
+/** Finds values that change the result of a statement that already runs; undefined if there are too many to try. */
+function* findFlips(
+  statement: Statement,
+  start: Attempt,
+  path: PathToStatement,
+  trace: Trace,
+): Task<Flip[] | undefined> {
+  if (isControlStatement(statement)) return yield* flipCondition(statement, start, path, trace)
   return extensionsOf(start.assignments, start.trace.togglesOf(statement)).map(assignments => ({
     assignments,
     disablesBlock: false,
   }))
 }
 
-/** `and` and `or` hide their later operands, so the values that change a branch are followed by those that change it back. */
+/** `and` and `or` short-circuit, so one changed value can expose further operands. A second round tries those. */
 const FLIPS_IN_A_ROW = 2
 
-/** The values with which a condition takes its other branch. */
-function* flip(
+/**
+ * Finds values that make a condition take its other branch, by breadth-first search; undefined if there are too many to
+ * try.
+ */
+function* flipCondition(
   control: Statement,
   start: Attempt,
   { templates }: PathToStatement,

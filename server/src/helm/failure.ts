@@ -1,4 +1,4 @@
-/** How the work on a template ends early. */
+/** Render errors, and the step budget that limits a rendering. */
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Origin, RenderingGap } from './types.ts'
 
@@ -14,7 +14,7 @@ export class RenderError extends Error {
   }
 }
 
-/** Helm also fails here. */
+/** Aborts the rendering in a case where Helm also fails. */
 export function failRendering(message: string): never {
   throw new RenderError(message)
 }
@@ -23,7 +23,10 @@ export function failAsUnsupported(subject: string): never {
   throw new RenderError(`${subject} is not supported`, 'unsupported')
 }
 
-/** Other errors are those of a full stack, for example for a map that contains itself, or of a string that is too long. */
+/**
+ * Converts any exception to a `RenderError`. Other exceptions are assumed to be a stack overflow (for example from a
+ * cyclic map) or an oversized string.
+ */
 export const toRenderError = (error: unknown): RenderError =>
   error instanceof RenderError ? error : new RenderError('a value is too large or nested too deeply', 'unsupported')
 
@@ -39,7 +42,10 @@ export const createBudgetForText = (text: string): Budget => ({
   steps: Math.min(1_000 + 10 * text.length, INPUT_LIMITS.chart.steps),
 })
 
-/** Nearly every function spends steps, so the budget is not a parameter. Work never pauses within `attemptWithBudget`. */
+/**
+ * The active budget is module state, because nearly every function spends steps. This is safe because
+ * `attemptWithBudget` is synchronous.
+ */
 let current: Budget = { steps: Number.POSITIVE_INFINITY }
 
 export function attemptWithBudget<T>(budget: Budget, work: () => T): T | RenderError {
@@ -54,7 +60,10 @@ export function attemptWithBudget<T>(budget: Budget, work: () => T): T | RenderE
   }
 }
 
-/** Call it before the work, if the work can be much larger than its input. */
+/**
+ * Charges the active budget, and throws if it is exhausted. Call it before any work that can be much larger than its
+ * input.
+ */
 export function spendSteps(steps: number): void {
   if (steps > 0) current.steps -= steps
   if (current.steps < 0) throw new RenderError('the chart takes too many steps to render', 'unsupported')

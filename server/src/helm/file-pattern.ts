@@ -52,7 +52,10 @@ function parseClass(token: string): CharacterTest | undefined {
   }
 }
 
-/** What Go decodes at one byte of a text. A star can end inside a character. */
+/**
+ * The code point that Go decodes at a byte offset. Every byte has an entry, because a star can stop inside a multi-byte
+ * character.
+ */
 interface Rune {
   codePoint: number
   size: number
@@ -84,7 +87,7 @@ export function matchFilePattern(pattern: FilePattern, path: string): boolean | 
   return at === runes.length
 }
 
-/** Takes the first place where the chunk fits. Go never tries a later one. */
+/** Returns the end of the chunk's first match. Like Go, it never backtracks to a later match. */
 function findChunkEnd(
   { followsStar, tests = [] }: Chunk,
   runes: readonly Rune[],

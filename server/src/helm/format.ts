@@ -15,7 +15,7 @@ export function formatGoFloat(value: number): string {
 const concatenate = (parts: readonly string[], separator: string): string =>
   parts.length === 0 ? '' : parts.reduce((text, part) => text + separator + part)
 
-/** Maps and lists, with `format` for what is in them. */
+/** Formats nested maps and lists like Go ("map[a:[1 2]]"), and calls `format` for keys and scalars. */
 function formatNested(value: Value, format: (value: Value) => string): string {
   spendCharacters(typeof value === 'string' ? 16 + value.length : 16)
   const inner = (item: Value) => (item === null ? '<nil>' : formatNested(item, format))
@@ -54,7 +54,7 @@ export function toSprigString(value: Value): string {
 
 export const formatHex = (code: number, digits: number): string => code.toString(16).padStart(digits, '0')
 
-/** As literals, classes of Unicode would delay each start by milliseconds. */
+/** Compiled lazily, because regex literals with Unicode classes would add milliseconds to every startup. */
 const [letter, printable] = [unicodeClass('L'), unicodeClass('LMNPS')]
 
 function unicodeClass(categories: string): () => RegExp {
@@ -76,7 +76,7 @@ export function quoteTemplateString(text: string): string {
 
 const RADIXES: Readonly<Record<string, number>> = { d: 10, x: 16, o: 8, b: 2 }
 
-/** undefined if the verb is not for that type. */
+/** Formats a scalar with one printf verb; undefined if the verb does not apply to its type. */
 function applyVerb(verb: string, value: Value, precision: number | undefined): string | undefined {
   const integer = integerOfValue(value)
   if (typeof value === 'string' || isBytes(value)) {
@@ -140,7 +140,10 @@ export function printf(format: string, args: readonly Value[]): string {
   return isReordered || next >= args.length ? text : `${text}%!(EXTRA ${args.slice(next).map(describe).join(', ')})`
 }
 
-/** With `indent`, the line break and the spaces before the value, each item gets a line. */
+/**
+ * Serializes a value as JSON with sorted map keys. To pretty-print, pass a line break and the current indentation as
+ * `indent`.
+ */
 export function toJson(value: Value, indent = ''): string {
   spendCharacters(16 + indent.length + (typeof value === 'string' ? value.length : 0))
   if (isBytes(value)) failAsUnsupported('the content of a file as a value in JSON or YAML')

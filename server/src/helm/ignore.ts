@@ -53,7 +53,7 @@ function readHelmIgnore(file: ChartFile, repository: RepositoryBudget): HelmIgno
   return { isIgnored: memoize(path => isTrue(() => isInExcluded(path) || excludes(path, false))), error: undefined }
 }
 
-/** Helm tries each pattern on this name. */
+/** Helm rejects `**`, and validates each pattern by matching it against "abc". */
 const isInvalidRule = (line: string): boolean =>
   line.includes('**') || matchFilePattern(parseFilePattern(line), 'abc') === 'malformed'
 

@@ -13,7 +13,7 @@ import type { ChartFile, Origin } from './types.ts'
 /** The files of a repository. */
 export interface ChartFiles {
   at(path: string): ChartFile | undefined
-  /** Those in a folder and in its subfolders; "" is the top. */
+  /** The files in a folder, recursively; "" is the repository root. */
   below(folder: string): readonly ChartFile[]
   /** Each Chart.yaml. */
   charts(): readonly ChartFile[]
@@ -35,9 +35,10 @@ export interface LoadedChart extends Metadata {
   subcharts: readonly LoadedChart[]
   /** Why each dependency is not among the subcharts, by its name or alias. */
   missing: ReadonlyMap<string, MissingChart>
-  /** The start of Chart.yaml, or in an archive the dependency that it is for. */
+  /** Where to report problems: the start of Chart.yaml or, for an archived chart, the parent's dependency entry. */
   origin: Origin
   isArchived: boolean
+  /** The chart was found elsewhere in the repository, as a stand-in for a missing dependency, or is a subchart of one. */
   isBorrowed: boolean
 }
 
@@ -49,7 +50,7 @@ interface Loader {
 }
 
 interface Context {
-  /** The folders of the charts that take this one in. */
+  /** The folders of the ancestor charts. */
   parents: readonly string[]
   isBorrowed: boolean
   archive?: Origin | undefined
@@ -69,13 +70,16 @@ export function hasMatchingVersion({ version }: Pick<Metadata, 'version'>, const
   return parsed !== undefined && satisfiesConstraint(parsed, constraint) === true
 }
 
-/** The .helmignore of this chart also applies to the folders in its charts/. */
+/**
+ * Loads the chart in a folder, or returns the reason why it cannot be loaded. Its .helmignore also applies to the
+ * folders in its charts/.
+ */
 export function loadChartFolder(loader: Loader, folder: string, context: Context): LoadedChart | string {
   const { repository, read } = loader
   const chartFile = repository.at(inFolder(folder, 'Chart.yaml'))
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
   if (context.parents.includes(folder)) return `the chart in ${folder || '.'} depends on itself`
-  // The cache has unpacked the archive of a download, and Helm ignores nothing in an archive.
+  // A downloaded chart is an archive that the cache has unpacked, and Helm does not apply .helmignore to archives.
   const isPackaged = chartFile.download?.source.type === 'chart'
   const ignoreFile = isPackaged ? undefined : repository.at(inFolder(folder, '.helmignore'))
   const rules = ignoreFile && createHelmIgnoreReader(repository.budget)(ignoreFile)
@@ -94,7 +98,7 @@ function loadArchive(loader: Loader, archive: ChartFile, context: Context): Load
   return loadFiles(loader, archive.path, files, context)
 }
 
-/** undefined for an absolute path, which means something else on each computer. */
+/** Resolves a file:// path against a folder. Returns undefined for an absolute path, which is machine-specific. */
 function resolve(folder: string, path: string): string | undefined {
   const parts = folder === '' ? [] : folder.split('/')
   for (const part of path.split('/')) {
@@ -104,8 +108,12 @@ function resolve(folder: string, path: string): string | undefined {
   return path.startsWith('/') ? undefined : parts.join('/')
 }
 
-/** The highest version, and of these the nearest. A chart that wraps another one of its own name is not that one. */
-function findElsewhere(
+/**
+ * Finds the folder of a chart elsewhere in the repository that can stand in for a missing dependency (a "borrowed"
+ * chart). Prefers the highest matching version, then the nearest folder. Skips wrapper charts that depend on a chart of
+ * their own name.
+ */
+function findChartToBorrow(
   { repository }: Loader,
   { name, version }: Dependency,
   parents: readonly string[],
@@ -128,6 +136,10 @@ function findElsewhere(
   )[0]?.folder
 }
 
+/**
+ * Loads a dependency that is not in charts/, or returns the reason why it is missing. A file:// dependency comes from
+ * its path. Others come from a matching chart in the repository, or else from the download cache.
+ */
 function loadDependency(
   loader: Loader,
   folder: string,
@@ -143,14 +155,17 @@ function loadDependency(
     const chart = loadChartFolder(loader, targetPath, { parents, isBorrowed })
     return typeof chart === 'string' || chart.name === name ? chart : `the chart in ${targetPath} is not named ${name}`
   }
-  const borrowedFolder = findElsewhere(loader, dependency, parents)
+  const borrowedFolder = findChartToBorrow(loader, dependency, parents)
   if (borrowedFolder !== undefined) return loadChartFolder(loader, borrowedFolder, { parents, isBorrowed: true })
   const downloaded = remote && loader.repository.downloaded?.(remote)
   if (downloaded === undefined) return `no chart ${`${name} ${version}`.trim()} is in these files`
   return loadChartFolder(loader, downloaded, { parents, isBorrowed: false })
 }
 
-/** `helm dependency build` takes the version from the lock file, if that still fits. */
+/**
+ * Returns the download source of a dependency. Like `helm dependency build`, uses the locked version if it satisfies
+ * the constraint.
+ */
 function sourceOf({ name, version, repository }: Dependency, files: LoadedChart['files']): RemoteChart | undefined {
   const lockFile = files.get('Chart.lock') ?? files.get('requirements.lock')
   const locked = (lockFile ? readChartMetadata(lockFile).dependencies : []).find(
@@ -159,7 +174,7 @@ function sourceOf({ name, version, repository }: Dependency, files: LoadedChart[
   return parseRemoteChart(repository, name, locked?.version ?? version)
 }
 
-/** A chart's own files, and those of each folder or archive in its charts/. */
+/** Separates a chart's own files from its subcharts' files, which are grouped by their folder or archive in charts/. */
 function groupFiles(folder: string, folderFiles: readonly ChartFile[]) {
   const files = new Map<string, ChartFile>()
   const packed = new Map<string, ChartFile[]>()
@@ -172,10 +187,14 @@ function groupFiles(folder: string, folderFiles: readonly ChartFile[]) {
   return { files, packed }
 }
 
-/** For Helm, requirements.yaml can take the place of Chart.yaml. Such a chart is a gap. */
+/** Helm also accepts a subchart with only requirements.yaml. It cannot be loaded here, and is reported as missing. */
 const hasMetadata = (folder: string, files: readonly ChartFile[]): boolean =>
   files.some(({ path }) => path === `${folder}/Chart.yaml` || path === `${folder}/requirements.yaml`)
 
+/**
+ * Builds a chart from its files, or returns the reason for the failure. Loads the subcharts in charts/ first, and then
+ * resolves the remaining dependencies.
+ */
 function loadFiles(
   loader: Loader,
   folder: string,

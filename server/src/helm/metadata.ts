@@ -16,7 +16,7 @@ export interface Dependency {
   version: string
   repository: string
   fields: Dict
-  /** Its name in Chart.yaml or requirements.yaml. */
+  /** The location of the dependency's name in Chart.yaml or requirements.yaml. */
   file: ChartFile
   span: Span
 }
@@ -41,7 +41,10 @@ export function readListValue(fields: Value, key: string): Value[] {
   return isList(list) ? list.map(({ value }) => value) : []
 }
 
-/** Go finds the field of a struct in any case. Of several spellings, the one that is sorted last wins. */
+/**
+ * Adds a lowercase copy of each key, because Go matches struct fields case-insensitively. Of several spellings, the
+ * last in sort order wins.
+ */
 function withLowercaseKeys(fields: Dict): Dict {
   const sorted = [...fields].sort(([a], [b]) => (a < b ? -1 : 1))
   return new Map([...fields, ...sorted.map(([key, item]) => [key.toLowerCase(), item] as const)])

@@ -10,8 +10,9 @@ import type { ChartFile, Release } from './types.ts'
 import { createDict, createList, createStruct, type Dict, helmValueAt, isDict, type Value } from './value.ts'
 
 /**
- * What discovery lists, with and without the kind (GetVersionSet in pkg/action/action.go). Alpha versions are off by default,
- * and so are the beta versions of resources that had none before Kubernetes 1.24 (KEP-3136).
+ * Lists the APIs that discovery reports, as "apps/v1" and "apps/v1/Deployment" (GetVersionSet in pkg/action/action.go).
+ * Alpha versions are disabled by default, and so are the beta versions of resources that had no beta before Kubernetes
+ * 1.24 (KEP-3136).
  */
 const servedApis = memoize((minor: Minor): string[] => {
   const apis = builtInResources.flatMap(({ group, kind, versions, origin }) => {
@@ -25,7 +26,10 @@ const servedApis = memoize((minor: Minor): string[] => {
   return [...new Set(apis)]
 })
 
-/** `asked` gets each API that a template asks for. */
+/**
+ * Creates .Release and .Capabilities, which all subcharts share. Each argument of `APIVersions.Has` is appended to
+ * `asked`.
+ */
 export function createSharedObjects(
   { name, namespace, kubernetesVersion, apis = [], isUpgrade = false }: Release,
   asked: string[],
@@ -49,7 +53,7 @@ export function createSharedObjects(
   }
 }
 
-/** The fields of Go's structs start with a capital letter. */
+/** Reads Chart.yaml fields under their space-separated Go names: "AppVersion" reads `appVersion`. */
 const textsOf = (fields: Value, names: string): Record<string, Value> =>
   Object.fromEntries(
     names.split(' ').map(name => [

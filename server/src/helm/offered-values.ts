@@ -1,4 +1,7 @@
-/** The values with which the user of a chart can change its policies. They are found by trying, and never by their names. */
+/**
+ * Finds the values that a chart offers for changing its policies. They are found by trial rendering, never guessed from
+ * their names.
+ */
 
 import { distinctBy } from '../base/distinct-by.ts'
 import { groupBy } from '../base/group-by.ts'
@@ -37,7 +40,7 @@ export interface ValueSearch {
   templates: ReadonlySet<ChartFile>
 }
 
-/** The values with which the templates run each wanted statement that is inside a condition. */
+/** Finds values that make the searched templates run each conditional statement that passes `isWanted`. */
 export function coverTemplates(
   { chart, release, templates }: ValueSearch,
   isWanted: (statement: Statement) => boolean,
@@ -51,14 +54,14 @@ export function coverTemplates(
   return coverStatements(chart.loaded, release, goals, chart.budget, budget)
 }
 
-/** The ways to switch something on that a search has found. */
+/** The result of a toggle search. Each toggle is a set of values that enables a disabled part of a template. */
 export interface Toggles<Setting> {
   toggles: Setting[][]
   /** The search has used up its budget, so there can be more. */
   isCut: boolean
 }
 
-/** For each text of the templates that is promising and disabled, the arguments of --set that switch it on. */
+/** Finds the --set arguments that enable each disabled block of template text that passes `isPromising`. */
 export function* findToggleArguments(
   search: ValueSearch,
   isPromising: (text: string) => boolean,
@@ -69,7 +72,7 @@ export function* findToggleArguments(
   return { toggles: distinctBy(sets, set => set.toSorted().join()), isCut: budget.steps < 0 }
 }
 
-/** The arguments of --set ("networkPolicy.enabled=true") with which a silent template prints its first object. */
+/** Finds the --set arguments ("networkPolicy.enabled=true") that make a template with empty output render an object. */
 export function* findArgumentsToEnable(
   chart: Chart,
   release: Release,
@@ -77,7 +80,7 @@ export function* findArgumentsToEnable(
 ): Task<string[] | undefined> {
   const graph = buildCallGraph(chart.loaded)
   const texts = graph.statementsIn(template).filter(({ statement }) => hasText(statement, hasRenderedContent))
-  // A template without text of its own includes a helper that has it.
+  // If the template has no "kind:" line, the object's text may be in a helper that it includes.
   const listIncludedTexts = () =>
     graph.statements
       .filter(({ statement }) => hasText(statement, text => /^(?:apiVersion|kind):/m.test(text)))
@@ -94,17 +97,20 @@ export function* findArgumentsToEnable(
 const hasText = (statement: Statement, test: (text: string) => boolean): boolean =>
   statement.type === 'text' && test(statement.text)
 
-/** The same as values to write. */
+/** Like `findToggleArguments`, but returns changes for a values file. */
 export function* findToggleValues(
   search: ValueSearch,
   isPromising: (text: string) => boolean,
 ): Task<Toggles<ValueChange>> {
   const { toggles, isCut } = yield* findToggleArguments(search, isPromising)
-  const current = readTemplates({ ...search, templates: new Set() }, [])?.values
+  const current = renderWithChanges({ ...search, templates: new Set() }, [])?.values
   return { toggles: toggles.map(set => set.map(text => changeOf(text, current))), isCut }
 }
 
-/** A condition asks whether a list has a word, so the list keeps its other items. */
+/**
+ * Converts a --set argument to a values change. A list is appended to the current list, because the condition only
+ * tests for membership.
+ */
 function changeOf(setArgument: string, current: Dict | undefined): ValueChange {
   const keys: string[] = []
   const root: Dict = new Map()
@@ -131,19 +137,20 @@ function appendTo(keys: readonly string[], addedItems: readonly Json[], current:
 }
 
 /**
- * Each list from which the templates print these items, with them added. `toggles` are set before. A template can read an
- * item by keys of its own, such as "peers" for "from", so the added items have the keys that it reads.
+ * Finds the list values that the templates copy into their output, and returns one change per list that appends
+ * `items`. `toggles` are applied first. If a template expects other keys, such as "peers" for "from", the items' keys
+ * are renamed to match.
  */
 export function* findListValues(
   search: ValueSearch,
   items: readonly Json[],
   toggles: readonly ValueChange[] = [],
 ): Task<ValueChange[]> {
-  const start = readTemplates(search, toggles)
+  const start = renderWithChanges(search, toggles)
   if (!start) return []
   const countsBefore = countInOutput(start.output, items)
   const printsItems = (change: ValueChange, onRead?: OnRead) => {
-    const output = readTemplates(search, [...toggles, change], onRead)?.output ?? start.output
+    const output = renderWithChanges(search, [...toggles, change], onRead)?.output ?? start.output
     return output !== start.output && countInOutput(output, items).every((count, i) => count > (countsBefore[i] ?? 0))
   }
   return yield* flatMapTask(start.possibleLists, path => {
@@ -173,8 +180,11 @@ function watchItemReads(items: readonly Json[]): { onRead: OnRead; missingKeys: 
   return { onRead, missingKeys }
 }
 
-/** undefined if a template fails. `possibleLists` are the paths of the lists and missing values that were read. */
-function readTemplates(
+/**
+ * Renders the searched templates with changed values; undefined if a template fails. `possibleLists` has the paths of
+ * the lists and missing values that were read.
+ */
+function renderWithChanges(
   { chart, release, templates }: ValueSearch,
   changes: readonly ValueChange[],
   alsoOnRead?: OnRead,

@@ -1,7 +1,7 @@
-/** What a compiled regular expression says about the work of a search. Only this file uses the inner parts of re2js. */
+/** Inspects a compiled regular expression to estimate the cost of a search. Only this file uses re2js internals. */
 import { RE2JS } from 're2js'
 
-/** A condition that a text with a match meets. */
+/** A necessary condition for a match, as re2js computes it. */
 interface Prefilter {
   type: number
   str: string
@@ -19,7 +19,7 @@ export interface PatternProgram {
   compiled: RE2JS
   /** Each match contains all of these. */
   requiredTexts: readonly string[]
-  /** Whether any instruction takes the character. If none does, no attempt to match gets past it. */
+  /** Whether any instruction matches the character. If none does, no match attempt reads past it. */
   accepts(codePoint: number): boolean
 }
 
@@ -33,7 +33,7 @@ export function compilePatternProgram(pattern: string): PatternProgram {
   const compiled = RE2JS.compile(pattern)
   const engine: Engine = compiled.re2()
   const requiredTexts = engine.prefilter ? requiredTextsOf(engine.prefilter) : []
-  // re2js would test it before each match, and can read the rest of the text each time.
+  // re2js would run the prefilter before each match, which can scan the rest of the text every time.
   engine.prefilter = null
   const accepts = (codePoint: number) => engine.prog.inst.some(instruction => instruction.matchRune(codePoint))
   return { compiled, requiredTexts, accepts }

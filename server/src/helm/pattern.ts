@@ -5,7 +5,10 @@ import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '.
 import { compilePatternProgram, type PatternProgram } from './pattern-program.ts'
 import { containsText } from './text-search.ts'
 
-/** RE2 copies the table of each Unicode class. To ignore case, it visits each character of a range, which can be 125,000. */
+/**
+ * Estimates the cost of compiling a pattern. RE2 copies the table of each Unicode class, and case folding visits each
+ * character of a range, up to 125,000.
+ */
 function stepsToParse(pattern: string): number {
   const classes = pattern.match(/\\p/gi)?.length ?? 0
   const ignoresCase = /\(\?[msU]*i/.test(pattern)
@@ -39,7 +42,10 @@ export interface Match {
   group(name: string): string
 }
 
-/** Charts try many patterns on one long text. Most of them name a word that it lacks, which a plain search shows. */
+/**
+ * Checks that the text contains the literals that every match needs. Charts try many patterns on one long text, and
+ * this cheaply rules out most of them.
+ */
 function hasRequiredTexts({ requiredTexts }: PatternProgram, text: string): boolean {
   return requiredTexts.every(required => {
     spendCharacters(required.length + text.length)
@@ -48,8 +54,8 @@ function hasRequiredTexts({ requiredTexts }: PatternProgram, text: string): bool
 }
 
 /**
- * Counts the characters that a search can have read after the end of its match. With "a*b|a" in a text of "a", that is all
- * the rest.
+ * Returns a function that bounds how far a search has read past the end of its match, for the step budget. For "a*b|a"
+ * on "aaa…", each match reads the whole rest of the text.
  */
 function createReadAheadCounter(pattern: string, program: PatternProgram, text: string): (end: number) => number {
   const instructions = program.compiled.programSize()
@@ -101,7 +107,7 @@ export const quotePattern = (text: string): string => text.replace(/[\\.+*?()|[\
 export function matchesGlob(glob: string, path: string): boolean {
   spendSteps(1 + (glob.length + path.length) / 64)
   const suffix = /^\*?([^*?[{\\]*)$/.exec(glob)?.[1]
-  // Most lines of a .helmignore are names or extensions.
+  // Fast path for literal names and patterns such as "*.yaml".
   if (suffix === glob) return glob === path
   if (suffix !== undefined) return path.endsWith(suffix) && !path.slice(0, path.length - suffix.length).includes('/')
   spendCharacters(glob.length)

@@ -19,7 +19,7 @@ export interface PlannedTemplate {
   basePath: string
   /** The "." of its chart. */
   scope: Dict
-  /** Its name starts with "_", so it only defines. */
+  /** The file name starts with "_", so the file only provides definitions. */
   isPartial: boolean
 }
 
@@ -35,6 +35,7 @@ export type Definitions = Pick<ReadonlyMap<string, Template>, 'get'>
 
 export const parseTemplateFile = memoizeByObject((file: ChartFile) => parseTemplate(file.text()))
 
+/** Resolves a release's subcharts and values, and lists its templates in execution order, each with its "." scope. */
 export function planRendering(chart: LoadedChart, release: Release): Plan {
   const { root, values } = instantiateRelease(chart, release)
   const plan: Plan = { instances: [], templates: [], values, asked: [] }
@@ -78,8 +79,9 @@ export function planRendering(chart: LoadedChart, release: Release): Plan {
 }
 
 /**
- * Definitions are global, and the last one that is not empty wins. A template can also be included by its path. One
- * that defines nothing is only parsed then, because most renderings for a question skip most templates.
+ * Collects the named templates of all charts. Names are global, and the last non-empty definition wins. A file can also
+ * be included by its path. Files without definitions are parsed lazily, because a rendering for a query usually skips
+ * most of them.
  */
 export function collectDefinitions({ templates }: Plan): Definitions {
   const defined = new Map<string, Template>()

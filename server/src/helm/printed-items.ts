@@ -3,7 +3,10 @@ import type { Json } from '../yaml/change.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { nodeToValue } from '../yaml/value.ts'
 
-/** How often each item is in a list of the output. A template may add keys, such as a protocol, and may quote numbers. */
+/**
+ * Counts how often each item appears in the lists of the rendered output. Matching is loose, because a template may add
+ * keys, such as a protocol, or quote numbers.
+ */
 export function countInOutput(output: string, items: readonly Json[]): number[] {
   const values = parseStream(output).documents.map(({ document }) => nodeToValue(document.root))
   const printedItems = values.flatMap(listNestedItems)
@@ -25,7 +28,7 @@ function includesValue(printed: unknown, wanted: Json): boolean {
   return Object.entries(wanted).every(([key, value]) => includesValue(entries.get(key), value))
 }
 
-/** The items with one of their keys renamed, for each of these names. */
+/** Returns one variant of `items` for each way to rename one of their keys to one of `names`. */
 export function listRenamedItems(items: readonly Json[], names: Iterable<string>): Json[][] {
   const keys = new Set(items.flatMap(item => Object.keys(item ?? {})))
   const rename = (item: Json, from: string, to: string): Json =>

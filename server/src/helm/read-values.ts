@@ -8,7 +8,10 @@ import { failRendering, RenderError, spendSteps } from './failure.ts'
 import type { Source } from './trace.ts'
 import { createList, type Dict, type Item, int64, isDict, isList, type Value } from './value.ts'
 
-/** `sourceAt` is asked for each entry and item. `offset` is that of the document. */
+/**
+ * Converts a YAML tree to a Helm value with source locations. `sourceAt` provides the source of each entry and item,
+ * and `offset` is the document's offset in its file.
+ */
 export function nodeToHelmValue(root: Node | undefined, sourceAt: (path: () => Path) => Source, offset = 0): Value {
   const spanOf = ({ start, end }: Span): Span => ({ start: start + offset, end: end + offset })
   const read = (written: Node | undefined, path: () => Path): Value => {

@@ -38,13 +38,16 @@ function separateDocuments(printed: Traced): Traced {
   return replaceTracedSpans(trimmed, [{ start: end, end }], '\n')
 }
 
-/** Each has the white space around it. The search is for the dashes, because much of a large output is white space. */
+/**
+ * Finds the "---" separators with their surrounding white space. The regex starts at the dashes for speed, because much
+ * of a large output is white space.
+ */
 function separatorsIn(text: string): Span[] {
   const separators: Span[] = []
   for (const { 0: match, index } of text.matchAll(/---\s*/g)) {
     if (index > 0 && text[index - 1] !== '\n') continue
     const start = text.slice(0, index).trimEnd().length
-    // If the separator before it has taken its line break, it is a part of the next document.
+    // If the previous separator consumed the line break, these dashes are content of the next document.
     if (start >= (separators.at(-1)?.end ?? 0)) separators.push({ start, end: index + match.length })
   }
   return separators
@@ -57,7 +60,7 @@ function outputOf(printed: Traced, origin: Origin): Output {
     origin,
     text: result.text,
     originOf(span) {
-      // A loop can derive a text from another one more often than the stack has room for.
+      // A template loop can chain so many derived strings that `locate` overflows the stack.
       const locatedOrigin = attemptWithBudget(createRenderBudget(), () => result.locate(span))
       return locatedOrigin instanceof RenderError ? origin : (locatedOrigin ?? origin)
     },
@@ -69,7 +72,10 @@ function outputOf(printed: Traced, origin: Origin): Output {
 
 const SECRET = /kind["']?: ?["']?Secret\b/
 
-/** Messages of `fail` can be whole pages, and can quote a Secret that the chart prints or reads. */
+/**
+ * Converts a render error to a gap. The message is shortened and redacted, because `fail` can print whole pages or
+ * quote a Secret.
+ */
 function gapOf({ message, kind, origin }: RenderError, fallback: Origin): RenderingGap {
   const line = (SECRET.test(message) ? 'its message contains a Secret' : message)
     .trim()
@@ -78,6 +84,7 @@ function gapOf({ message, kind, origin }: RenderError, fallback: Origin): Render
   return { origin: origin ?? fallback, reason: truncate(line, DISPLAY_LIMITS.hintLength), cause: kind }
 }
 
+/** Lists the gaps from chart loading: invalid chart files, and missing dependencies that are not disabled. */
 function gapsOfCharts({ instances }: Plan): RenderingGap[] {
   return instances.flatMap(({ chart, dependencies }) => {
     const isListed = (key: string, list: LoadedChart['dependencies']) => list.some(dependency => dependency.key === key)
@@ -91,7 +98,10 @@ function gapsOfCharts({ instances }: Plan): RenderingGap[] {
   })
 }
 
-/** A missing dependency can be why a template fails: it uses an undefined template, or values that lack their defaults. */
+/**
+ * Runs a template and classifies its failure. A missing dependency is blamed if the template includes an undefined
+ * name, or reads that dependency's values, which lack their defaults.
+ */
 function runOrExplain(template: PlannedTemplate, definitions: Definitions, missing: ReadonlySet<unknown>): Traced {
   let usesMissing = false
   const onRead = (_: unknown, key: string) => {
@@ -114,7 +124,10 @@ function crdsOf({ instances }: Plan, { skips }: Release): Output[] {
   )
 }
 
-/** What was asked for, if the chart was downloaded and that does not name its version. */
+/**
+ * Returns the requested version range of a downloaded chart; undefined if it was pinned to a version or digest, or not
+ * downloaded.
+ */
 function rangeOf({ folder, files, version }: LoadedChart): string | undefined {
   const download = files.get('Chart.yaml')?.download
   if (download?.folder !== folder || download.source.type !== 'chart') return undefined
@@ -130,6 +143,10 @@ function rangesIn({ instances }: Plan): Rendering['ranges'] {
   })
 }
 
+/**
+ * Renders a release like `helm template`, and yields after each template. Unlike in Helm, a failing template only
+ * becomes a gap, and the other templates are still rendered.
+ */
 export function* renderLoadedChart(
   chart: LoadedChart,
   release: Release,
@@ -171,7 +188,7 @@ export function* renderLoadedChart(
       gaps.push({ ...gapOf(printed, originOf(chart, file)), ...(isAlone && { template: file.text(), printsNothing }) })
       if (budget.steps < 0) break
     } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlankTemplate(parseTemplateFile(file).body)) {
-      // This pays for keeping the text. Whoever parses it pays for its values.
+      // Charges only for storing the text. The caller that parses it is charged for its nodes.
       if (!repository.charge('output', printed.text.length / 64)) {
         gaps.push({ origin: originOf(chart, file), reason: OVER_BUDGET.output, cause: 'unsupported' })
         break

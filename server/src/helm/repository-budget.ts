@@ -1,6 +1,6 @@
 /**
- * What all charts of a repository can cost together. A limit for each rendering is not enough, because a few lines can ask
- * for thousands of releases.
+ * A shared budget for all charts of a repository. A limit per rendering is not enough, because a few lines can define
+ * thousands of releases.
  */
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { attemptWithBudget, type Budget, RenderError } from './failure.ts'
@@ -9,14 +9,17 @@ import type { ChartFile } from './types.ts'
 export type Cost = 'steps' | 'output' | 'unpackedBytes'
 
 export interface RepositoryBudget {
-  /** As much of the amount as is left. */
+  /** Returns `amount`, capped at the remaining budget. */
   available(cost: Cost, amount: number): number
-  /** Returns false if less was left, and then nothing is. */
+  /** Spends `amount`. If less is left, spends the remainder and returns false. */
   charge(cost: Cost, amount: number): boolean
-  /** The archives that were paid for. Many charts can take in the same one. */
+  /** The archives that were already charged. Many charts can depend on the same archive. */
   unpacked: Set<ChartFile>
   isExceeded(): boolean
-  /** Starts again, for another question. With `measure`, the files have changed; it returns their bytes, and is called often. */
+  /**
+   * Resets the spent amounts for the next query. Pass `measure` if the files have changed. It returns their total
+   * bytes, and is called often.
+   */
   renew(measure?: () => number): void
 }
 

@@ -83,7 +83,7 @@ function parsePaxRecords(content: Uint8Array): Map<string, string> {
   return records
 }
 
-/** What earlier entries say about the next file. */
+/** Metadata from preceding PAX and GNU entries that applies to the next file. */
 interface Overrides {
   longName?: string
   records?: ReadonlyMap<string, string>
@@ -102,7 +102,7 @@ function readEntry(header: Uint8Array, { longName, records }: Overrides) {
   return { type, name, size: hasFolderType || HEADER_ONLY_TYPE.test(type) ? 0 : size, isFolder }
 }
 
-/** All entries but folders. One of an unknown type is a file, and a link is an empty one. */
+/** Yields all entries except folders. Unknown entry types count as files, and links as empty files. */
 export function* untar(tar: Uint8Array): Generator<TarFile> {
   let overrides: Overrides = {}
   for (let at = 0; !isEnd(tar, at); ) {
@@ -117,7 +117,10 @@ export function* untar(tar: Uint8Array): Generator<TarFile> {
   }
 }
 
-/** Go also accepts an archive without the zeros at its end. Here they prove that all of it was unpacked. */
+/**
+ * Checks for the zero blocks that end an archive. Go accepts an archive without them, but here they are required as
+ * proof of complete decompression.
+ */
 function isEnd(tar: Uint8Array, at: number): boolean {
   if (at + BLOCK > tar.length) throw new Error('truncated archive')
   return tar.subarray(at, at + 2 * BLOCK).every(byte => byte === 0)

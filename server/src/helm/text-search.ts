@@ -1,4 +1,4 @@
-/** Searches a text in linear time. JavaScript's own search can take the length of the text times that of the part. */
+/** Substring search in linear time. JavaScript's built-in search can take O(text length * substring length). */
 
 /** Up to this length of the part, the worst case of JavaScript's search is as fast as the search below. */
 const SHORT_PART = 32

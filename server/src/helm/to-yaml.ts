@@ -84,7 +84,10 @@ function formatScalar(value: Value, column: number, indent: string, isPretty: bo
   return `|${/^[ \n]/.test(value) ? 2 : ''}${chomping}\n${lines.map(line => line && indent + line).join('\n')}`
 }
 
-/** `isPretty`: like toYamlPretty, which indents lists and does not fold lines. */
+/**
+ * Implements Helm's toYaml, and keeps the source location of each key and value. `isPretty` selects toYamlPretty, which
+ * indents lists and does not fold lines.
+ */
 export function toYaml(root: Value, isPretty = false): Traced {
   let text = ''
   const pieces: Piece[] = []

@@ -1,4 +1,4 @@
-/** Runs some templates, and records their branches with the values that could decide them otherwise. */
+/** Runs templates and records each branch taken, together with the value changes that could flip it. */
 
 import { distinctBy } from '../base/distinct-by.ts'
 import { listOperands } from './call-graph.ts'
@@ -16,7 +16,7 @@ export interface Assignment {
   /** "rbac.create" */
   path: string
   text: string
-  /** Only its truth matters to the condition, so the chart would not work with it. */
+  /** The value is a dummy that only has the right truthiness for a condition, and is not usable in a real release. */
   isMadeUp?: boolean
   /** The values lack the key, so only its use shows whether it is a boolean. */
   isNew?: boolean
@@ -25,18 +25,18 @@ export interface Assignment {
 export interface Decision {
   control: Control
   branch: Branch
-  /** What can lead into the other branch, the most likely first. */
+  /** The assignments that may select the other branch, the most likely first. */
   alternatives(): Assignment[]
 }
 
 export interface BranchTrace {
   reached: ReadonlySet<Statement>
   decisions: readonly Decision[]
-  /** The paths that were read for more than their truth. */
+  /** The value paths that were read outside of an "if" condition. */
   usedAsValues: ReadonlySet<string>
   /** The opposite of each boolean that an action has read, as for "ternary". */
   togglesOf(action: Statement): Assignment[]
-  /** The conditions of the dependencies, which switch whole subcharts on. */
+  /** Assignments that enable whole subcharts through their dependency conditions. */
   ofDependencies: readonly Assignment[]
 }
 
@@ -45,7 +45,10 @@ interface Read {
   value: Value
 }
 
-/** Throws a RenderError if one of the templates fails. */
+/**
+ * Runs `templates` and records the statements reached and the values that each condition read. Throws a RenderError if
+ * a template fails.
+ */
 export function traceBranches(chart: LoadedChart, release: Release, templates: ReadonlySet<ChartFile>): BranchTrace {
   const plan = planRendering(chart, release)
   const [prefixes, definitions] = [collectPathPrefixes(plan.values), collectDefinitions(plan)]
@@ -96,7 +99,10 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
   return { reached, decisions, usedAsValues, togglesOf, ofDependencies: conditionsOf(chart, '') }
 }
 
-/** `$` and `.` with fields read the values themselves. */
+/**
+ * Checks whether a condition uses a bare variable or ".", whose value was read earlier. Field accesses are recorded as
+ * reads directly.
+ */
 const usesVariable = (control: Control): boolean =>
   listOperands(control).some(
     operand => (operand.type === 'variable' || operand.type === 'dot') && operand.fields.length === 0,
@@ -115,15 +121,18 @@ function conditionsOf({ dependencies, subcharts }: LoadedChart, prefix: string):
 
 function alternativesTo(reads: readonly Read[], constants: readonly string[]): Assignment[] {
   const words = [...new Set(constants)].filter(text => /^[\w./:-]{1,60}$/.test(text))
-  // A map that a further key is read from is only on the way to that key.
+  // Skips intermediate maps: reading "a.b" also records a read of "a".
   const leaves = reads.filter(({ path }, i) => !reads[i + 1]?.path.startsWith(`${path}.`))
   return distinctBy(leaves, ({ path }) => path).flatMap(read => assignmentsFor(read, words))
 }
 
-/** Any text will do where a condition only asks whether there is one. */
+/** A dummy string for conditions that only test for a non-empty value. */
 export const PLACEHOLDER_VALUE = 'x'
 
-/** `words` are the texts that the condition compares with. */
+/**
+ * Proposes replacements for a value that may flip a condition, based on its type. `words` are the condition's string
+ * constants.
+ */
 function assignmentsFor({ path, value }: Read, words: readonly string[]): Assignment[] {
   const to = (texts: readonly string[]) => texts.map(text => ({ path, text }))
   const madeUp = (text: string, at = path): Assignment => ({ path: at, text, isMadeUp: true })

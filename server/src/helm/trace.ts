@@ -1,4 +1,6 @@
-/** Where the parts of a text come from. Rendering only links texts; the search starts when someone asks. */
+/**
+ * Source maps for rendered text. Rendering only links each string to its inputs, and locations are resolved on demand.
+ */
 import { groupBy } from '../base/group-by.ts'
 import { once } from '../base/memoize.ts'
 import { findLastIndexBefore } from '../base/search.ts'
@@ -7,9 +9,9 @@ import { spendSteps } from './failure.ts'
 import type { ChartFile, Origin } from './types.ts'
 
 export interface Source {
-  /** undefined if the part is in no file. The action that printed it is its origin then. */
+  /** Maps a span to its file location. If there is none, callers fall back to the action that printed the text. */
   locate(span: Span): Origin | undefined
-  /** What it is made of; absent for a file. */
+  /** The sources that the text was built from; absent for a file. */
   inputs?(): readonly Source[]
 }
 
@@ -34,7 +36,7 @@ export const createTraced = (text: string, source: Source): Traced => ({
 export interface Piece {
   start: number
   source: Source
-  /** What wrote it, in `source`. */
+  /** The span in `source` that produced the piece. */
   span: Span
   /** It has the same characters as `span`. */
   isLiteral?: boolean
@@ -50,10 +52,13 @@ function locateIn({ start, source, span, isLiteral }: Piece, part: Span): Origin
   return source.locate({ start: Math.max(moved.start, span.start), end: Math.min(moved.end, span.end) })
 }
 
-/** `onlyComputes`: a definition without text of its own, for example for a name. The action that includes it says more. */
+/**
+ * Builds the source map of a text that was concatenated from pieces. `onlyComputes` marks a helper without literal
+ * text, such as a name helper. Its output is attributed to the including action, which is more informative.
+ */
 export function joinTracedPieces(text: string, pieces: readonly Piece[], onlyComputes = false): Traced {
   const locate = (span: Span): Origin | undefined => {
-    // A search can branch at each text that `tpl` made of another one.
+    // Lookups need a budget, because they can branch at each nested `tpl`.
     spendSteps(1)
     const first = pieces[findLastIndexBefore(pieces, span.start)]
     const last = pieces[findLastIndexBefore(pieces, Math.max(span.start, span.end - 1))]
@@ -72,8 +77,8 @@ const linesOf = (input: Traced) =>
   Array.from(input.text.matchAll(/\S.*/g), ({ 0: line, index }) => ({ input, start: index, text: line.trimEnd() }))
 
 /**
- * The result of a function of texts, such as nindent, trim or printf. A line that is as often in the result as in the
- * arguments comes from there, in the same order.
+ * Builds the source map for the result of a string function such as nindent, trim or printf. As a heuristic, if a
+ * trimmed line occurs equally often in the result and the inputs, its occurrences are paired in order.
  */
 export function deriveTraced(text: string, inputs: readonly Traced[]): Traced {
   const index = once(() => {
@@ -104,7 +109,9 @@ export function replaceInTraced(input: Traced, pattern: RegExp, replacement: str
   return replaceTracedSpans(input, spans, replacement)
 }
 
-/** The spans are in order, and do not overlap. */
+/**
+ * Replaces each span with `replacement` and preserves the source map. The spans must be sorted and must not overlap.
+ */
 export function replaceTracedSpans(input: Traced, spans: readonly Span[], replacement: string): Traced {
   if (spans.length === 0) return input
   const moves = [{ start: 0, by: 0 }]

@@ -1,10 +1,10 @@
-/** What goes into the rendering of a chart, and what comes out. Paths are those of a snapshot's files. */
+/** The input and output types of chart rendering. Paths are snapshot file paths. */
 
 import type { RemoteChart, RemoteSource } from '../api/download.ts'
 import type { Path } from '../yaml/path.ts'
 import type { Node, Span } from '../yaml/tree.ts'
 
-/** One version of a file. It is the same object until the file changes, so what is parsed from it can be kept. */
+/** One version of a file. The object keeps its identity until the file changes, so it can be a cache key. */
 export interface ChartFile {
   path: string
   text(): string
@@ -44,7 +44,7 @@ export interface Release {
   isUpgrade?: boolean | undefined
   /** The APIs that the cluster has next to those of Kubernetes, as for "helm template --api-versions". */
   apis?: readonly string[]
-  /** The lowest first. They come after values.yaml. */
+  /** In ascending precedence. All layers override values.yaml. */
   values: readonly ValuesLayer[]
   /** Files that replace values.yaml, as Flux's "valuesFiles" do. */
   defaults?: readonly ChartFile[] | undefined
@@ -67,7 +67,7 @@ export interface Output {
   files: ReadonlySet<ChartFile>
 }
 
-/** Something that is not rendered. */
+/** A part of a chart that could not be rendered. */
 export interface RenderingGap {
   origin: Origin
   /** Without the place: 'the function "toToml" is not supported', "no chart redis 20.x is in these files". */
@@ -85,14 +85,14 @@ export interface RenderingGap {
 }
 
 export interface Rendering {
-  /** Those that print something. If a template fails, the others are still rendered. */
+  /** The non-empty outputs. If a template fails, the others are still rendered. */
   outputs: readonly Output[]
   gaps: readonly RenderingGap[]
   /** For each dependency that is taken from elsewhere in the repository: its name and that folder. */
   borrowed: readonly { name: string; folder: string }[]
-  /** The downloaded charts whose version was not given exactly, with the version that was got. */
+  /** The downloaded charts that were requested by version range, with the resolved version. */
   ranges: readonly { name: string; range: string; version: string }[]
-  /** The templates that print nothing, without those that only define. */
+  /** The templates with empty output, excluding files that only contain definitions. */
   silent: readonly ChartFile[]
   /** The APIs that each template looks for in .Capabilities. */
   asked: readonly { file: ChartFile; apis: readonly string[] }[]

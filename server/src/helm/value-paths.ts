@@ -4,7 +4,10 @@ import { type Dict, isDict } from './value.ts'
 
 export const escapeSetKey = (key: string): string => (/[\\.,=[]/.test(key) ? key.replace(/[\\.,=[]/g, '\\$&') : key)
 
-/** The start of the paths in each map. A subchart's globals are set at the top. */
+/**
+ * Maps each nested map to its --set path prefix, such as "rbac.". A subchart's globals get the top-level prefix
+ * "global.".
+ */
 export function collectPathPrefixes(values: Dict): Map<Dict, string> {
   const prefixes = new Map([[values, '']])
   for (const [dict, prefix] of prefixes) {

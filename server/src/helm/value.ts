@@ -16,7 +16,7 @@ export interface Bytes {
   source: Source
 }
 
-/** An entry of a map or an item of a list. It keeps its place when it moves to another one. */
+/** A map entry or list item. It keeps its source location when it is moved to another collection. */
 export interface Item {
   readonly value: Value
   readonly place?: { source: Source; key?: Span; value: Span }

@@ -12,7 +12,9 @@ import {
 import { type Minor, NEWEST } from './version.ts'
 import { describeRequestlessGroup, isOpenGroup, suggestApiGroup } from './well-known.ts'
 
-/** Why no request can have an API group that the server accepts silently, and the group that was probably meant. */
+/**
+ * A mistake in an API group that kube-apiserver accepts in a rule but that never matches, with the probable correction.
+ */
 export interface GroupFault {
   fault: 'versioned' | 'unknown'
   suggestion: string | undefined
@@ -20,7 +22,10 @@ export interface GroupFault {
 
 const VERSION = /^v\d+(?:(?:alpha|beta)\d+)?$/
 
-/** undefined for groups that exist or may exist: custom resources can have any group with a dot. */
+/**
+ * Detects a misspelled or versioned API group. Returns undefined if the group exists or may exist, because custom
+ * resources can use any group with a dot.
+ */
 export function findGroupFault(group: string, resources: readonly string[]): GroupFault | undefined {
   if (group === '' || !isDns1123Subdomain(group) || isRealGroup(group)) return undefined
   const fault = withoutVersion(group) === undefined ? 'unknown' : 'versioned'
@@ -29,15 +34,16 @@ export function findGroupFault(group: string, resources: readonly string[]): Gro
 }
 
 /**
- * The API group that was probably meant by an invalid one: "apps" for "apps/v1" and "apps.v1", "" for "v1" and "core",
- * "rbac.authorization.k8s.io" for "rbac". `resources` can indicate a different group.
+ * Suggests a correction for an invalid API group: "apps" for "apps/v1" and "apps.v1", "" for "v1" and "core",
+ * "rbac.authorization.k8s.io" for "rbac". If that group lacks the `resources`, a group that has all of them takes
+ * precedence.
  */
 export function nearestGroup(written: string, resources: readonly string[] = []): string | undefined {
   const text = written.trim().toLowerCase()
   const base = withoutVersion(text) ?? text
   const suggestion =
     base === '' && text !== 'v1' ? undefined : isRealGroup(base) ? base : (suggestApiGroup(base) ?? nearGroup(base))
-  const home = commonHome(resources)
+  const home = findCommonGroup(resources)
   if (home !== undefined && (suggestion === undefined || !resources.every(name => groupHasResource(suggestion, name))))
     return home
   if (suggestion !== undefined && (base !== '' || resources.every(name => groupHasResource('', name))))
@@ -75,28 +81,35 @@ function withoutVersion(text: string): string | undefined {
 const DOTTED_GROUPS = builtInGroups.filter(name => name.includes('.'))
 const PLAIN_GROUPS = builtInGroups.filter(name => name !== '' && !name.includes('.'))
 
-/** A typo in a built-in group. Groups in domains other than k8s.io, and in x-k8s.io, belong to third parties. */
+/**
+ * Finds the built-in group that `group` is a typo of. Matching is stricter outside k8s.io, and x-k8s.io is excluded,
+ * because those groups belong to third parties.
+ */
 function nearGroup(group: string): string | undefined {
   if (group.endsWith('x-k8s.io')) return undefined
   const dotted = group.includes('.')
   const similarGroup = findNearestWord(group, dotted ? DOTTED_GROUPS : PLAIN_GROUPS)
-  // Early add-ons also used k8s.io, and two letters turn keda into node.
+  // Short names in k8s.io also allow only one edit. Early add-ons used that domain, and keda.k8s.io is just two edits
+  // from node.k8s.io.
   if (similarGroup === undefined || !dotted || /^.{6,}\.k8s\.io$/.test(group) || `${group}.io` === similarGroup)
     return similarGroup
   return editDistance(group, similarGroup, 1) === undefined ? undefined : similarGroup
 }
 
 /** The group that serves all of these resources; undefined if there is none. */
-function commonHome(resources: readonly string[]): string | undefined {
-  const [first, ...more] = resources.map(plain)
+function findCommonGroup(resources: readonly string[]): string | undefined {
+  const [first, ...more] = resources.map(withoutSubresource)
   if (first === undefined) return undefined
   return servedResourcesNamed(first, NEWEST).find(({ group }) => more.every(name => findResourceInGroup(group, name)))
     ?.group
 }
 
-/** Also if it is written as the singular, the kind or the short name, which has its own problem. */
+/**
+ * Checks whether the group has the resource. Also accepts its singular, kind or short name, which are reported
+ * separately.
+ */
 const groupHasResource = (group: string, pattern: string): boolean =>
-  findResourceInGroup(group, plain(pattern)) !== undefined ||
-  suggestResources(plain(pattern)).some(({ resource }) => resource.group === group)
+  findResourceInGroup(group, withoutSubresource(pattern)) !== undefined ||
+  suggestResources(withoutSubresource(pattern)).some(({ resource }) => resource.group === group)
 
-const plain = (pattern: string): string => pattern.split('/', 1)[0] ?? ''
+const withoutSubresource = (pattern: string): string => pattern.split('/', 1)[0] ?? ''

@@ -1,6 +1,6 @@
 import type { Cidr } from './cidr.ts'
 
-/** Many networks, sorted once, so that each question about them is fast. */
+/** A set of networks with logarithmic-time containment and overlap queries. */
 export interface CidrSet {
   /** One of the networks contains all addresses of the range. */
   containsCidr(range: Cidr): boolean
@@ -8,7 +8,9 @@ export interface CidrSet {
   overlaps(range: Cidr): boolean
 }
 
-/** Two networks only overlap if one contains the other, so the outermost ones are enough. */
+/**
+ * Sorts the networks for binary search. CIDRs are either nested or disjoint, so only the outermost networks are kept.
+ */
 export function createCidrSet(networks: readonly Cidr[]): CidrSet {
   const outermost: Cidr[] = []
   for (const network of networks.toSorted(byStart)) {

@@ -20,7 +20,7 @@ export interface Cidr {
   mapped: boolean
 }
 
-/** undefined if it is not an address with a prefix length. */
+/** Parses a CIDR leniently, as ParseCIDRSloppy does. Returns undefined if it is invalid. */
 export function parseCidr(text: string): Cidr | undefined {
   const slash = text.indexOf('/')
   const ip = slash < 0 ? undefined : parseIpSloppy(text.slice(0, slash))

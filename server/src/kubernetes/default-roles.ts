@@ -1,8 +1,9 @@
 /**
  * The roles and bindings that kube-apiserver creates in every cluster, with the default feature gates
- * (plugin/pkg/auth/authorizer/rbac/bootstrappolicy of 1.24 to 1.36; later versions are taken to be the same). Roles of a
- * namespace are "NAMESPACE/NAME". A line is a rule: verbs, "@" and API groups unless it is the core group, resources or URLs
- * ("*" without a group), "=" and a name, and the versions that have it (">=1.34", "<1.35").
+ * (plugin/pkg/auth/authorizer/rbac/bootstrappolicy, 1.24 to 1.36; later versions are assumed to be the same).
+ * In the data file, namespaced roles are keyed "NAMESPACE/NAME", and each rule is one line:
+ *   VERBS [@API_GROUPS] RESOURCES_OR_URLS [=NAME] [>=1.34] [<1.35]
+ * Without "@", resources are in the core group, and "*" means all URLs.
  */
 import data from './data/default-roles.json' with { type: 'json' }
 import { type Minor, minorOfVersion } from './version.ts'

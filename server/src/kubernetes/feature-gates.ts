@@ -22,8 +22,8 @@ const GATES: ReadonlyMap<string, readonly GateStage[]> = new Map(
 )
 
 /**
- * The gate that a misspelled name probably means; undefined for correct names and for all others, because Kubernetes has
- * many more gates.
+ * Suggests a correction for a misspelled feature gate. Other unknown names return undefined, because Kubernetes has
+ * many gates that are not listed here.
  */
 export const suggestGate = (name: string): string | undefined =>
   GATES.has(name) ? undefined : findNearestWord(name, GATES.keys())

@@ -25,7 +25,7 @@ const ROWS: readonly FurtherVerbRow[] = [
   },
 ]
 
-/** The further verb for a request for "pods/exec" of the core group in this version; undefined if there is none. */
+/** Returns the additional verb that a request needs, if any: create for a get on "pods/exec" in 1.35 and later. */
 export const findFurtherVerb = (
   verb: string,
   apiGroup: string,

@@ -1,4 +1,4 @@
-/** How Go writes values into messages. */
+/** Formats values as Go does, to reproduce kube-apiserver's messages. */
 
 const ESCAPES: Record<string, string> = {
   '\u0007': '\\a',

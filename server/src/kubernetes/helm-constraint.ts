@@ -28,7 +28,7 @@ function comparePrereleases(a: string, b: string): number {
   return Number(isOtherNumber) - Number(isNumber) || (x < y ? -1 : 1)
 }
 
-/** Only the first `count` numbers. */
+/** Compares only the first `count` of major, minor and patch. */
 const compareNumbers = (a: SemanticVersion, b: SemanticVersion, count: number): number =>
   a.numbers.map((number, i) => (i < count ? number - (b.numbers[i] ?? 0) : 0)).find(Boolean) ?? 0
 
@@ -50,7 +50,7 @@ function parseComparator(word: string): Comparator | undefined {
   return match ? { sign, given, numbers: [a, b, c], prerelease, metadata: '' } : undefined
 }
 
-function holds(version: SemanticVersion, comparator: Comparator): boolean {
+function satisfiesComparator(version: SemanticVersion, comparator: Comparator): boolean {
   const { sign, given, numbers } = comparator
   const order = compareSemanticVersions(version, comparator)
   const roughOrder = given === 3 || given === 0 ? order : compareNumbers(version, comparator, given)
@@ -77,7 +77,10 @@ function holds(version: SemanticVersion, comparator: Comparator): boolean {
   }
 }
 
-/** For constraints such as ">=1.25.0-0 <1.40.0", "^1.24 || ~1.20" and "1.2 - 1.4". undefined: it is invalid. */
+/**
+ * Checks a version against a constraint such as ">=1.25.0-0 <1.40.0", "^1.24 || ~1.20" or "1.2 - 1.4". Returns
+ * undefined if the constraint is invalid.
+ */
 export function satisfiesConstraint(version: SemanticVersion, constraint: string): boolean | undefined {
   const alternatives = constraint.split('||').map(part => {
     // There can be spaces between the operator and its version.
@@ -92,7 +95,7 @@ export function satisfiesConstraint(version: SemanticVersion, constraint: string
     // A pre-release only meets a constraint that names one.
     return (
       (!version.prerelease || comparators.some(comparator => comparator.prerelease)) &&
-      comparators.every(comparator => holds(version, comparator))
+      comparators.every(comparator => satisfiesComparator(version, comparator))
     )
   })
   return alternatives.includes(undefined) ? undefined : alternatives.includes(true)

@@ -1,7 +1,7 @@
 /**
- * The same constraint, but also for versions with a pre-release ("v1.35.2-gke.1000"). Masterminds/semver, Helm's library,
- * excludes these unless the constraint has a pre-release. undefined: it includes them already, or is for a single
- * version.
+ * Rewrites a constraint so that it also matches pre-release versions such as "v1.35.2-gke.1000". Helm's library
+ * Masterminds/semver excludes them unless the constraint itself has a pre-release. Returns undefined if the constraint
+ * already includes them, or names a single version.
  */
 export function withPrereleases(constraint: string): string | undefined {
   const range = constraint.replace(HYPHEN, '>=$1 <=$2')
@@ -19,7 +19,10 @@ const HYPHEN = /v?(\d{1,4}(?:\.\d{1,6}){1,2})\s{1,9}-\s{1,9}v?(\d{1,4}(?:\.\d{1,
 
 const COMPARATOR = /(>=|=>|<=|=<|!=|>|<|=|~>|~|\^)?\s{0,9}v?(\d{1,4})\.(\d{1,4})(?:\.(\d{1,6}|[xX*]))?(?![\d.])/g
 
-/** A version without a patch means all its patches: ">1.34" begins with 1.35, "<=1.34" ends before it. */
+/**
+ * Rewrites one comparator with a "-0" suffix. A version without a patch number covers all its patches, so ">1.34"
+ * becomes ">=1.35.0-0", and "<=1.34" becomes "<1.35.0-0".
+ */
 function comparator(word: string, sign: string, major: number, minor: number, patch: number | undefined): string {
   const next = patch === undefined ? `${major}.${minor + 1}.0-0` : `${major}.${minor}.${patch + 1}-0`
   const same = `${major}.${minor}.${patch ?? 0}-0`

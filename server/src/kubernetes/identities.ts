@@ -27,8 +27,9 @@ export function impliedGroups(user: string): string[] {
 }
 
 /**
- * The groups of a user, given those that a request names. kube-apiserver adds one, both after authentication and for impersonation
- * (k8s.io/apiserver 1.34, authenticated_group_adder.go and filters/impersonation.go).
+ * Returns the `named` groups plus system:authenticated or system:unauthenticated, which kube-apiserver adds both after
+ * authentication and for impersonation (k8s.io/apiserver 1.34, authenticated_group_adder.go and
+ * filters/impersonation.go). Without `named`, returns the groups that the name implies.
  */
 export function groupsOfUser(user: string, named: readonly string[] | undefined): string[] {
   if (!named) return impliedGroups(user)
@@ -37,8 +38,9 @@ export function groupsOfUser(user: string, named: readonly string[] | undefined)
 }
 
 /**
- * The same for an impersonated user. Nodes and bootstrap tokens get their groups from their credentials, which it lacks. Only
- * constrained impersonation adds that of a node (k8s.io/apiserver 1.36, filters/impersonation/mode.go).
+ * Returns an impersonated user's groups. Nodes and bootstrap tokens get their groups from their credentials, so
+ * impersonating their names does not add those groups. The exception is constrained impersonation, which adds
+ * system:nodes (k8s.io/apiserver 1.36, filters/impersonation/mode.go).
  */
 export function impersonatedGroups(
   user: string,

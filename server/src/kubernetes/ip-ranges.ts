@@ -10,14 +10,14 @@ export interface IpRange {
 
 /** The addresses of a network without its exceptions, in order; adjacent ranges are joined. */
 export function rangesOfCidr({ family, first, last }: Cidr, except: readonly Cidr[] = []): IpRange[] {
-  const placeholders = except
-    .filter(placeholder => placeholder.family === family && placeholder.last >= first && placeholder.first <= last)
+  const exceptions = except
+    .filter(exception => exception.family === family && exception.last >= first && exception.first <= last)
     .sort((a, b) => (a.first < b.first ? -1 : a.first > b.first ? 1 : 0))
   const ranges: IpRange[] = []
   let next = first
-  for (const placeholder of placeholders) {
-    if (placeholder.first > next) ranges.push({ family, first: next, last: placeholder.first - 1n })
-    if (placeholder.last >= next) next = placeholder.last + 1n
+  for (const exception of exceptions) {
+    if (exception.first > next) ranges.push({ family, first: next, last: exception.first - 1n })
+    if (exception.last >= next) next = exception.last + 1n
   }
   if (next <= last) ranges.push({ family, first: next, last })
   return ranges

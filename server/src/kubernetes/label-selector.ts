@@ -9,14 +9,17 @@ export interface LabelRequirement {
   values: string[]
 }
 
-/** `app=web,tier in (a,b),!canary`; undefined if the API server rejects it: k8s.io/apimachinery pkg/labels/selector.go. */
+/**
+ * Parses a selector such as `app=web,tier in (a,b),!canary`. Returns undefined if kube-apiserver rejects it
+ * (k8s.io/apimachinery pkg/labels/selector.go).
+ */
 export function parseLabelSelector(text: string): LabelRequirement[] | undefined {
   const tokens = tokensOf(text)
   const requirements: LabelRequirement[] = []
   if (tokens.length === 0) return requirements
   for (let at = 0; ; at++) {
     const read = readRequirement(tokens, at)
-    if (!read || !isSound(read.requirement)) return undefined
+    if (!read || !isValidRequirement(read.requirement)) return undefined
     requirements.push(read.requirement)
     at = read.next
     if (at === tokens.length) return requirements
@@ -66,7 +69,10 @@ function readValue(tokens: SelectorToken[], at: number): ValueList {
   return token.word ? { list: [token.text], next: at + 1 } : undefined
 }
 
-/** `(a,b)`; missing values are "", but like the server it rejects an even number of commas before ")". */
+/**
+ * Parses a value list such as `(a,b)`. Missing values are "". Like kube-apiserver, it rejects an even number of
+ * consecutive commas before ")".
+ */
 function readList(tokens: SelectorToken[], at: number): ValueList {
   if (tokens[at]?.text !== '(') return undefined
   const list: string[] = []
@@ -87,7 +93,7 @@ function readList(tokens: SelectorToken[], at: number): ValueList {
   return undefined
 }
 
-function isSound({ key, operator, values }: LabelRequirement): boolean {
+function isValidRequirement({ key, operator, values }: LabelRequirement): boolean {
   if (!isLabelKey(key) || !values.every(isLabelValue)) return false
   return (operator !== '>' && operator !== '<') || values.every(isInt64)
 }

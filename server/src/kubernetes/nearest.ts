@@ -1,11 +1,11 @@
 /**
- * The candidate that `word` was probably meant to be, ignoring case; undefined if none is similar. If several are equally
- * similar, the first one.
+ * Finds the candidate that `word` is most likely a typo of, by case-insensitive edit distance. The first candidate wins
+ * a tie. Returns undefined if none is close enough.
  */
 export const findNearestWord = (word: string, candidates: Iterable<string>): string | undefined =>
   findNearestBy(word, candidates, candidate => candidate)
 
-/** The candidate whose name `word` was probably meant to be: see nearest. */
+/** Like `findNearestWord`, but compares the names that `nameOf` returns. */
 export function findNearestBy<T>(
   word: string,
   candidates: Iterable<T>,
@@ -19,7 +19,7 @@ export function findNearestBy<T>(
     const name = nameOf(candidate)
     if (Math.abs(name.length - written.length) >= least) continue
     const right = name.toLowerCase()
-    if (hasMoreOthers(right, letters, least - 1)) continue
+    if (hasTooManyMissingLetters(right, letters, least - 1)) continue
     const editCount = editDistance(written, right, least - 1)
     if (editCount === undefined) continue
     if (editCount === 0) return candidate
@@ -29,7 +29,10 @@ export function findNearestBy<T>(
   return best
 }
 
-/** The candidate that `word` shortens by leaving out a part in the middle: "replicacontrollers", "persistentclaims". */
+/**
+ * Finds the candidate that `word` abbreviates by omitting its middle: "persistentvolumeclaims" for "persistentclaims",
+ * "replicationcontrollers" for "replicacontrollers".
+ */
 export function findUnshortened<T>(
   word: string,
   candidates: Iterable<T>,
@@ -53,15 +56,18 @@ const LEAST_SHARED = 5
 /** How many typos a word of this length can have. */
 const maxTypos = (length: number): number => (length < 2 ? 0 : length < 6 ? 1 : length < 9 ? 2 : 3)
 
-/** The letters of a text as bits; some share one. */
+/** Hashes the text's characters into a 32-bit mask. Characters can collide. */
 function lettersOf(text: string): number {
   let letters = 0
   for (let i = 0; i < text.length; i++) letters |= 1 << (text.charCodeAt(i) & 31)
   return letters
 }
 
-/** Each letter that the other text does not have is a typo. This quickly excludes most pairs of words. */
-function hasMoreOthers(text: string, letters: number, bound: number): boolean {
+/**
+ * Checks whether more than `bound` characters of `text` are missing from the `letters` mask. Each costs at least one
+ * edit, so this is a cheap prefilter for `editDistance`.
+ */
+function hasTooManyMissingLetters(text: string, letters: number, bound: number): boolean {
   let others = 0
   for (let i = 0; i < text.length; i++) {
     if ((letters & (1 << (text.charCodeAt(i) & 31))) === 0 && ++others > bound) return true
@@ -102,6 +108,7 @@ export function editDistance(a: string, b: string, bound: number): number | unde
   return result > bound ? undefined : result
 }
 
+/** Computes cell (i, j) of the edit distance matrix from the current row and the two previous rows. */
 function stepCost(
   a: string,
   b: string,

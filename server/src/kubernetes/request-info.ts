@@ -76,7 +76,7 @@ function segmentsOf(path: string): string[] {
   return start === end ? [] : path.slice(start, end).split('/')
 }
 
-/** Removes api/VERSION or apis/GROUP/VERSION; `target` is undefined if nothing follows. */
+/** Splits off api/VERSION or apis/GROUP/VERSION. `resourcePath` is undefined for a non-resource path. */
 function splitPrefix(segments: string[]) {
   const [apiPrefix = '', first = '', second = ''] = segments
   if (segments.length < 3 || (apiPrefix !== 'api' && apiPrefix !== 'apis')) return { apiPrefix: '' }

@@ -27,7 +27,10 @@ export type ResourceFault =
   /** In an unknown group: no request has uppercase letters in the resource. */
   | { fault: 'upper-case' }
 
-/** Only for patterns that can match (dead-pattern.ts), and for groups that can exist (api-groups.ts). */
+/**
+ * Diagnoses a `resources` entry that matches no request in this group and version, with a suggestion if possible.
+ * Assumes that the pattern's syntax and the group (api-groups.ts) were already checked.
+ */
 export function findResourceFault(group: string, pattern: string, minor: Minor): ResourceFault | undefined {
   const slash = pattern.indexOf('/')
   const name = slash < 0 ? pattern : pattern.slice(0, slash)
@@ -41,7 +44,8 @@ export function findResourceFault(group: string, pattern: string, minor: Minor):
   if (isExtraGroup(group)) {
     const suggestion = suggestResource(name, group, minor)
     if (suggestion?.group !== group) return undefined
-    // Programs authorize their own endpoints with names such as "routers/metrics", which only resemble a resource.
+    // Third-party components authorize their own endpoints with names such as "routers/metrics", which only resemble a
+    // resource.
     if (subresource !== '' && !SUBRESOURCES.has(subresource)) return undefined
     return { fault: 'unknown', suggestion: renamed(pattern, name, suggestion), sure: false }
   }
@@ -52,7 +56,7 @@ const SUBRESOURCES: ReadonlySet<string> = new Set(
   [...builtInResources, ...extraResources].flatMap(({ subresources }) => [...subresources.keys()]),
 )
 
-/** "*" with a subresource that does not exist. */
+/** Detects a misspelled subresource after a wildcard resource. */
 function faultOfAny(group: string, subresource: string): ResourceFault | undefined {
   if (subresource === '' || SUBRESOURCES.has(subresource) || findVirtualResource(group, `*/${subresource}`))
     return undefined
@@ -60,10 +64,13 @@ function faultOfAny(group: string, subresource: string): ResourceFault | undefin
   return suggestion ? { fault: 'subresource', resource: '*', subresource, suggestion: `*/${suggestion}` } : undefined
 }
 
-/** Custom resources can have any name except a kind. */
+/**
+ * Diagnoses a resource in the group "*". It could be any custom resource, so only uppercase letters and aliases of
+ * known resources are reported.
+ */
 function faultInAnyGroup(name: string, pattern: string): ResourceFault | undefined {
   if (resourcesNamed(name).length > 0) return undefined
-  const [suggestion] = wordFor(name)
+  const [suggestion] = findResourcesByAlias(name)
   if (suggestion) return { fault: 'word', suggestion: renamed(pattern, name, suggestion) }
   return /[A-Z]/.test(name) ? { fault: 'upper-case' } : undefined
 }
@@ -79,6 +86,7 @@ function faultOfKnown(resource: ApiResource, subresource: string, minor: Minor):
   return { fault: 'subresource', resource: resource.resource, subresource, suggestion }
 }
 
+/** Diagnoses a name that a built-in group does not have: an unserved resource, a wrong group, an alias, or a typo. */
 function faultOfUnknown(group: string, name: string, pattern: string, minor: Minor): ResourceFault {
   const [home, ...homes] = resourcesNamed(name)
   if (home && ![home, ...homes].some(resource => isServedAt(resource, minor))) {
@@ -88,12 +96,12 @@ function faultOfUnknown(group: string, name: string, pattern: string, minor: Min
   if (!suggestion || OF_OPENSHIFT.includes(name)) return { fault: 'unknown', suggestion: undefined, sure: true }
   const whole = renamed(pattern, name, suggestion)
   if (suggestion.group !== group) return { fault: 'wrong-group', group: suggestion.group, suggestion: whole }
-  return wordFor(name).some(({ resource }) => resource === suggestion.resource)
+  return findResourcesByAlias(name).some(({ resource }) => resource === suggestion.resource)
     ? { fault: 'word', suggestion: whole }
     : { fault: 'unknown', suggestion: whole, sure: true }
 }
 
-/** OpenShift had these in the core group. They only resemble namespaces and podtemplates. */
+/** OpenShift served these in the core group, so they are not typos of namespaces and podtemplates. */
 const OF_OPENSHIFT = ['netnamespaces', 'templates']
 
 /** The pattern with its resource replaced, unless that would result in two subresources. */
@@ -101,13 +109,13 @@ const renamed = (pattern: string, name: string, suggestion: GroupResource): stri
   suggestion.resource.includes('/') ? suggestion.resource : suggestion.resource + pattern.slice(name.length)
 
 /**
- * The resource that was probably meant by an entry in `resources` that its group does not have: "deployments.apps"; a kind,
- * singular or short name of the group; the same plural or another name in another group; the kind of a subresource
- * ("tokenrequests": serviceaccounts/token); a typo.
+ * Suggests the intended resource for a name that the group does not have. Tries, in order: a qualified name
+ * ("deployments.apps"); a kind, singular or short name in the group; the same plural or an alias in another group; a
+ * subresource's kind (serviceaccounts/token for "tokenrequests"); and a typo.
  */
 function suggestResource(word: string, group: string, minor: Minor): GroupResource | undefined {
   const served = (resource: ApiResource) => isServedAt(resource, minor)
-  const words = wordFor(word).filter(served)
+  const words = findResourcesByAlias(word).filter(served)
   return (
     qualifiedResource(word) ??
     words.find(resource => resource.group === group) ??
@@ -121,7 +129,7 @@ function suggestResource(word: string, group: string, minor: Minor): GroupResour
 }
 
 /** The resources for a kind, singular or short name, in any case, and for "pods.v1". */
-const wordFor = (word: string): ApiResource[] =>
+const findResourcesByAlias = (word: string): ApiResource[] =>
   suggestResources(word.split('.', 1)[0] ?? '').map(({ resource }) => resource)
 
 const nameOf = ({ resource }: ApiResource): string => resource

@@ -7,7 +7,7 @@ export function findCurrentGroup(group: string, item: string, minor: Minor): Gro
   const [name = ''] = item.split('/', 1)
   const moved = findResourceInGroup(group, name)?.movedTo
   const [home] = servedResourcesNamed(name, minor)
-  const requestTarget = moved ? findResourceInGroup(moved.group, moved.resource) : home
-  if (!requestTarget || !isServedAt(requestTarget, minor) || requestTarget.group === group) return undefined
-  return { group: requestTarget.group, resource: requestTarget.resource + item.slice(name.length) }
+  const successor = moved ? findResourceInGroup(moved.group, moved.resource) : home
+  if (!successor || !isServedAt(successor, minor) || successor.group === group) return undefined
+  return { group: successor.group, resource: successor.resource + item.slice(name.length) }
 }

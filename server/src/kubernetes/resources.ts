@@ -32,7 +32,9 @@ export const resourcesInGroup = (group: string): readonly ApiResource[] => [
   ...((builtIn.byGroup.get(group) ?? extra.byGroup.get(group))?.values() ?? []),
 ]
 
-/** What a version serves of a group, by kind: "roles" come before "rolebindings". */
+/**
+ * Lists the group's resources that the version serves. They are sorted by kind, so "roles" comes before "rolebindings".
+ */
 export const resourcesServedAt = (version: Minor, group: string): readonly ApiResource[] =>
   resourcesInGroup(group)
     .filter(resource => isServedAt(resource, version))

@@ -1,12 +1,15 @@
 import { findNearestBy, findNearestWord } from './nearest.ts'
 
 interface Named {
-  /** undefined in a question: any namespace. */
+  /** In a query, undefined means any namespace. */
   namespace?: string | undefined
   name: string
 }
 
-/** Whether one name is the other with more parts, which releases and overlays add: "prod-web" and "web". */
+/**
+ * Checks whether one name is the other plus dash-separated parts, as Helm releases and overlays add them: "prod-web"
+ * and "web".
+ */
 const isAffixed = (a: string, b: string): boolean => hasPartsOf(a, b) || hasPartsOf(b, a)
 
 function hasPartsOf(longer: string, shorter: string): boolean {
@@ -16,7 +19,10 @@ function hasPartsOf(longer: string, shorter: string): boolean {
   return matched === wanted.length
 }
 
-/** The object that a name which does not exist probably means: one with a similar name, or in a similar namespace. */
+/**
+ * Suggests an object for a name that was not found: a similar name in the same namespace or, if that namespace is
+ * empty, the same name in a similarly named namespace.
+ */
 export function findSimilarlyNamed<T extends Required<Named>>(asked: Named, known: readonly T[]): T | undefined {
   const { namespace, name } = asked
   const objectsInNamespace = known.filter(

@@ -16,17 +16,17 @@ export function urlPatternPrefix(url: string): string | undefined {
   return url.slice(0, end)
 }
 
-/** The kind of requests that kube-apiserver sees in the paths that an entry in nonResourceURLs matches. */
+/** Classifies a nonResourceURLs pattern by whether its paths are non-resource requests or resource requests. */
 export type UrlReach =
   | { kind: 'urls' }
-  /** All of them are paths of resource requests, which are never matched by URL. */
+  /** All matching paths are resource requests, which nonResourceURLs never matches. */
   | { kind: 'resources'; info: RequestInfo }
-  /** All except one, which is a discovery document with a trailing slash. */
+  /** All matching paths are resource requests except `path`, a discovery URL with a trailing slash. */
   | { kind: 'resources-below'; info: RequestInfo; path: string }
 
 /**
- * Checks the shortest path and a longer one with RequestInfo. All others are like one of the two, because the path of a
- * resource only gets longer.
+ * Classifies a pattern by parsing its shortest matching path and a longer path. Two samples are enough, because
+ * extending a resource path never makes it a non-resource path.
  */
 export function computeUrlReach(url: string): UrlReach {
   const prefix = urlPatternPrefix(url)
@@ -37,12 +37,12 @@ export function computeUrlReach(url: string): UrlReach {
   return shortest ? { kind: 'resources', info: shortest } : { kind: 'resources-below', info: below, path: prefix }
 }
 
-/** The reach of the URLs in one policy, computed once for each. */
+/** Returns a memoized `computeUrlReach`, for use within one policy. */
 export const createUrlReachCache = (): ((url: string) => UrlReach) => memoize(computeUrlReach)
 
 /**
- * Of a path as the policy writes it: nothing in it is escaped. Only below /api and /apis are resources. A bare
- * /api/v1/watch is rejected, but not the paths below it.
+ * Parses an unescaped path from a policy as a resource request, or returns undefined for a non-resource path. A bare
+ * /api/v1/watch is invalid, so it is classified by a path below it.
  */
 function resourceAt(path: string): RequestInfo | undefined {
   if (!path.includes('api')) return undefined

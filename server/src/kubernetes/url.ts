@@ -6,7 +6,10 @@ export interface RequestUrl {
   query: ReadonlyMap<string, readonly string[]>
 }
 
-/** A path with its query, or a whole http(s) URL, without its host. "#" does not start a fragment here. */
+/**
+ * Parses a path with its query, or an absolute URL, whose scheme and host are dropped. "#" does not start a fragment
+ * here.
+ */
 export function parseRequestUrl(url: string): RequestUrl | { error: string } {
   if (hasControlCharacter(url)) return { error: 'invalid control character in URL' }
   const origin = /^[A-Za-z][A-Za-z0-9+.-]*:\/\/[^/?]*/.exec(url)?.[0] ?? ''
@@ -21,7 +24,7 @@ export function parseRequestUrl(url: string): RequestUrl | { error: string } {
   return { path, query: parseQuery(question < 0 ? '' : rest.slice(question + 1)) }
 }
 
-/** Without pairs that have an invalid escape or a semicolon, as in url.Query(). */
+/** Parses a query string. As in Go's url.Query(), pairs with an invalid escape or a semicolon are skipped. */
 function parseQuery(text: string): Map<string, string[]> {
   const query = new Map<string, string[]>()
   for (const pair of text.split('&')) {

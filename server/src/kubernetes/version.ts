@@ -33,13 +33,13 @@ export function describeNewerVersion(text = ''): string | undefined {
   return `Kubernetes ${formatMinor(last)} is treated as ${formatMinor(NEWEST)}, the newest version that Whichrule knows. Newer fields are reported as unknown.`
 }
 
-/** The version or range that is used for this one. */
+/** Clamps a version or range to the newest known version. */
 export function limitToNewest(text: string | undefined): string | undefined {
   const range = text && describeNewerVersion(text) ? parseVersionRange(text) : undefined
   return range ? [...new Set([range.from, range.to])].map(formatMinor).join('-') : text
 }
 
-/** Why a text is not a version or range, for messages; undefined if the value is not a string. */
+/** Returns the error message for an invalid version or range. `text` is undefined if the value is not a string. */
 export function versionProblem(text: string | undefined): string {
   const [from, to, ...more] = (text ?? '').split('-').map(parseMinor)
   if (from !== undefined && to !== undefined && from > to && more.length === 0) {

@@ -1,6 +1,7 @@
 /**
- * Names with a meaning in Kubernetes. data/well-known.json comes from the sources of kube-apiserver and its default roles,
- * kubeadm's constants and documentation. Minor versions are strings, and are omitted before 1.16.
+ * Well-known users, groups, verbs, URLs and virtual resources. data/well-known.json is derived from kube-apiserver's
+ * source and default roles, kubeadm's constants, and documentation. Minor versions are strings, and are omitted before
+ * 1.16.
  */
 import data from './data/well-known.json' with { type: 'json' }
 

@@ -26,7 +26,7 @@ import { AnswersChangedNotification, BaselineNotification } from './protocol.ts'
 import { createMarkerPublisher } from './questions/markers.ts'
 import { SECTION, type Session } from './session.ts'
 
-/** The ways to bring up to date what the client shows. */
+/** Functions that refresh the client's diagnostics, lenses, hints and answers. */
 interface Updates {
   /** It is undefined for a client that requests diagnostics itself. */
   publisher: Publisher | undefined
@@ -185,7 +185,8 @@ function handleBackgroundResults(connection: Connection, session: Session, updat
   const { client, scopes, workspace, downloadCache } = session
   workspace.onRead(updates.refreshAll)
   downloadCache.onChanged(updates.refreshAll)
-  // A template or a kustomization can read a file with any name. Otherwise most of these events would be useless.
+  // Templates and kustomizations can read files of any name. All files are only watched once that is needed, because
+  // most of the events are irrelevant.
   const watchAllFiles = once(
     () => client.registers.watchedFiles && watchFiles(connection, 'charts', [{ globPattern: '**/*' }]),
   )

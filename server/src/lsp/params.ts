@@ -2,8 +2,8 @@ import { ErrorCodes, ResponseError } from 'vscode-languageserver'
 import type { Position, Range } from '../api/text.ts'
 
 /**
- * A client can send any value. Each function reads one member. If a request's member is missing or malformed, the
- * answer is InvalidParams.
+ * Unvalidated request parameters. Each function in this file reads and validates one member, and fails the request with
+ * InvalidParams if it is missing or malformed.
  */
 export type Params = Readonly<Record<string, unknown>>
 

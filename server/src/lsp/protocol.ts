@@ -10,7 +10,7 @@ import type { Overall } from '../features/query/overall.ts'
 import type { LogWords } from '../node/audit-log/words.ts'
 import type { Block } from '../output/diff/plan.ts'
 
-/** Messages between client and server in addition to LSP. Ranges are in the client's characters, as everywhere. */
+/** Whichrule's custom LSP requests and notifications. All ranges use the client's position encoding. */
 
 export interface ExplainParams {
   textDocument: { uri: string }
@@ -35,14 +35,14 @@ export type { Questions }
 
 export type TitledExplanation = Explanation & { engine: string }
 
-/** What can be asked about the object at a position. */
+/** Returns suggested queries for the object at a position. */
 export const QuestionsRequest = new RequestType<
   { textDocument: { uri: string }; position: Position },
   Questions | null,
   void
 >('whichrule/questions')
 
-/** Continues a request that is being typed, with names from the files. Lines that end with a space are still incomplete. */
+/** Completes a partly typed request with names from the files. A completion that ends with a space needs more input. */
 export const RequestCompletionsRequest = new RequestType<
   { textDocument: { uri: string }; request: string; kind?: string },
   string[],
@@ -83,12 +83,15 @@ export interface AllowResult {
   reason: string | undefined
 }
 
-/** The edits that allow a request. With `level`, those after which the file's audit policy logs it at that level. */
+/**
+ * Finds the edits that allow a request. With `level`, finds the edits that make the file's audit policy log it at that
+ * level.
+ */
 export const AllowRequest = new RequestType<ExplainParams & { level?: string }, AllowResult | null, void>(
   'whichrule/allow',
 )
 
-/** The scheme of the URIs of texts before and after an edit, which the client shows. */
+/** The URI scheme of the virtual documents in an edit preview. */
 export const PREVIEW_SCHEME = 'whichrule-preview'
 
 /** Example requests for the file. */
@@ -96,7 +99,7 @@ export const RequestExamplesRequest = new RequestType<RequestExamplesParams, str
   'whichrule/requestExamples',
 )
 
-/** An answer without its last rows if there are too many to show. */
+/** A result that may be truncated. `leftOut` counts the omitted rows. */
 export type Limited<T> = T & { leftOut?: number }
 
 /** What a user can do, according to the roles and bindings of the file and its related files. */
@@ -132,7 +135,7 @@ export interface ReachParams {
 /** The allowed connections between workloads, according to the policies of the file and its related files. */
 export type ReachResult = ReachPicture | ReachOverview
 
-/** For one workload, or a few. */
+/** The diagram view, used for a few workloads. */
 export interface ReachPicture {
   title: string
   svg: string
@@ -144,7 +147,7 @@ export interface ReachPicture {
   needsDownload?: true
 }
 
-/** For more workloads than a picture can show. */
+/** The list view, used when there are too many workloads for a diagram. */
 export interface ReachOverview {
   title: string
   sections: { title: string; rows: ReachOverviewRow[] }[]
@@ -174,7 +177,10 @@ export interface ReachOverviewRow {
 export interface ReachPair {
   /** "shop/web → db/postgres" */
   text: string
-  /** For whichrule/explain. If no request can name an end, the pair has the place of what decides instead. */
+  /**
+   * The request for whichrule/explain. If an endpoint cannot be written in a request, `place` points to the deciding
+   * rule, policy or workload instead.
+   */
   request?: string
   place?: { uri: string; range: Range }
 }
@@ -226,7 +232,7 @@ export const CoverageRequest = new RequestType<{ textDocument: { uri: string } }
   'whichrule/coverage',
 )
 
-/** What the first audit policy of a file does with the events of logs. */
+/** Replays audit logs against the file's first audit policy. */
 export const AuditLogRequest = new RequestType<
   { textDocument: { uri: string }; files: { uri: string }[] },
   LogResult | null,
@@ -278,7 +284,7 @@ export const DocumentInfoRequest = new RequestType<{ textDocument: { uri: string
 
 type InFile<T = unknown> = { textDocument: { uri: string } } & T
 
-/** A name of the configuration, a definition with URIs in place of paths, or a context of kubectl. */
+/** A target's name in .whichrule.yaml, a definition with URIs in place of paths, or a kubectl context. */
 export type SelectedTarget = TargetDefinition & { context?: string | undefined }
 
 export interface TargetOffer {
@@ -289,7 +295,7 @@ export interface TargetOffer {
   selection: SelectedTarget
 }
 
-/** What can be selected for a file. With `clusters`, kubectl runs to list its contexts. */
+/** Lists the targets that the user can select for a file. With `clusters`, it runs kubectl to list the contexts. */
 export const TargetsRequest = new RequestType<InFile<{ clusters?: boolean }>, TargetOffer[], void>('whichrule/targets')
 
 /** The URIs of the files that may have values for a chart. */
@@ -309,7 +315,7 @@ export const SelectTargetRequest = new RequestType<InFile<{ selection: SelectedT
   'whichrule/selectTarget',
 )
 
-/** What the answers in a file are about. */
+/** The targets that queries in a file are evaluated against. */
 export interface CurrentTarget {
   /** Empty for plain files. */
   names: string[]
@@ -327,14 +333,17 @@ export interface CurrentTarget {
 
 export const CurrentTargetRequest = new RequestType<InFile, CurrentTarget | null, void>('whichrule/currentTarget')
 
-/** The text of a configuration after a choice with a name is added to it; null if it has a syntax error. */
+/**
+ * Returns the text of .whichrule.yaml with the named selection added as a target, or null if the text has a syntax
+ * error.
+ */
 export const SaveTargetRequest = new RequestType<
   InFile<{ selection: SelectedTarget; text: string }>,
   { text: string } | null,
   void
 >('whichrule/saveTarget')
 
-/** The scheme of the URI of a cluster's objects, which the client shows. */
+/** The URI scheme of the virtual document with a live cluster's objects. */
 export const RENDERED_SCHEME = 'whichrule'
 
 export const RenderedTextRequest = new RequestType<InFile, { text: string }, void>('whichrule/renderedText')
@@ -372,7 +381,7 @@ export interface MissingSource {
   host: string
 }
 
-/** Lists what the workspace's targets lack, and contacts nothing. */
+/** Lists the remote sources that the workspace's targets need and that are not cached. Uses no network. */
 export const MissingSourcesRequest = new RequestType<WorkDoneProgressParams, MissingSource[], void>(
   'whichrule/missingSources',
 )

@@ -9,13 +9,18 @@ import { type OpenTarget, openTarget } from '../workspace/target-selection/open-
 import { targetOptionForFiles } from './selection.ts'
 import type { OpenText } from './session.ts'
 
-/** What a question in a file is about: the selected target, or else those that contain the file. */
+/**
+ * The snapshot and options for a query. They point to the selected target, or else to the targets that contain the open
+ * file.
+ */
 export interface QueryContext {
   snapshot: Snapshot
   options: CheckOptions & { openFile?: string }
 }
 
-/** Returns the selected live cluster, or else waits until all files were read. */
+/**
+ * Returns the context for a query. Unless a live cluster is selected, this waits until all files are read and built.
+ */
 export async function awaitQueryContext(text: OpenText): Promise<QueryContext> {
   const { session, uri, options } = text
   const { selection, cluster } = session.selections.selectionFor(uri) ?? {}

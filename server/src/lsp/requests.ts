@@ -20,7 +20,7 @@ import { runCancellable } from './turn.ts'
 
 type AnyRequestType<P, R, PR, E, RO> = ProtocolRequestType<P, R, PR, E, RO> | RequestType<P, R, E>
 
-/** Work that may take long is done in steps. It stops if the request is canceled, or its file has changed. */
+/** A slow handler returns a task, which is stopped if the request is canceled or its file changes. */
 export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
 
 /**
@@ -104,13 +104,16 @@ export function createRequestRouter(connection: Connection, session: Session, li
   }
 }
 
-/** A position only has a meaning in the text that the request was sent for. The data of an item can contain a position. */
+/**
+ * Checks whether a request may contain a position. Such a request cannot be retried after an edit, because the position
+ * would be stale.
+ */
 const hasPosition = (params: unknown): boolean =>
   isObject(params) && ['position', 'range', 'data'].some(key => key in params)
 
 /**
- * Answers for the text as it is after `wait`, and starts again after an edit. A failure would make the client clear its
- * lenses, hints or answer for a moment.
+ * Runs a request after `wait`, and retries if an edit interrupts it. Failing instead would make the client's lenses,
+ * hints or answer flicker.
  */
 async function runAfterTyping<R>(typing: Typing, wait: () => Promise<void>, run: () => R | Promise<R>): Promise<R> {
   for (;;) {

@@ -1,4 +1,4 @@
-/** The target that the user has selected, and what it means for a file. */
+/** Stores the target that the user selected in the editor, and applies it to queries and checks. */
 
 import type { ExplainOptions } from '../api/explanation.ts'
 import type { TargetDefinition } from '../api/target.ts'
@@ -13,7 +13,7 @@ import type { ClusterObjects, Environment } from './environment.ts'
 import type { Workspace } from './files/workspace.ts'
 import { RENDERED_SCHEME, type SelectedTarget } from './protocol.ts'
 
-/** What a cluster had when it was selected. */
+/** A live cluster's objects, as read when it was selected. */
 export interface LiveCluster extends ClusterObjects {
   uri: string
   snapshot: Snapshot
@@ -25,11 +25,11 @@ export interface Selected {
 }
 
 export interface Selections {
-  /** A choice applies to the files that are related to the one in which it was made. */
+  /** Returns the selection if it was made in a file of the same group. */
   selectionFor(uri: string): Selected | undefined
   /**
-   * Without a choice, answers are about the open file's target again. Rejects if a cluster cannot be read, and then
-   * nothing changes.
+   * Sets the selection, or clears it so that queries use the open file's target. If a live cluster cannot be read,
+   * rejects and keeps the previous selection.
    */
   select(uri: string, selection: SelectedTarget | undefined, signal: AbortSignal): Promise<void>
 }
@@ -86,8 +86,8 @@ async function readCluster(
 }
 
 /**
- * Converts a choice to the option `target` of a question. Returns undefined if there is no choice, if it is a live
- * cluster, or if the files no longer have the target.
+ * Converts a selection to the `target` option of a query. Returns undefined without a selection, for a live cluster, or
+ * if the target no longer exists.
  */
 export function targetOptionForFiles(
   selection: SelectedTarget | undefined,

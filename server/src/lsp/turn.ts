@@ -40,8 +40,8 @@ export function createPause(): () => Promise<void> {
 }
 
 /**
- * Does work that may take long, and handles messages meanwhile. Returns undefined as soon as the answer is no longer
- * needed.
+ * Runs a task in time slices, and lets other messages be handled between them. Returns undefined if `isStale` cancels
+ * it.
  */
 export async function runCancellable<T>(steps: Task<T>, isStale: () => boolean): Promise<T | undefined> {
   let sliceStart = performance.now()

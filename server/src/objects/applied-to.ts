@@ -6,8 +6,8 @@ import { withTextAt } from './changed-tree.ts'
 import { createKubernetesObject, type KubernetesObject } from './object.ts'
 
 /**
- * The namespace that files are applied to, as long as it is unknown. Objects that name no namespace are in it. No
- * namespace can have this name, because it contains spaces.
+ * A sentinel for the unknown namespace that the files are applied to, used for objects without a namespace. It contains
+ * spaces, so it cannot collide with a real name.
  */
 export const FILES_NAMESPACE = 'the namespace of these files'
 
@@ -30,7 +30,7 @@ export function inDefaultNamespace(object: KubernetesObject, namespace: string):
   return root === object.root ? object : createKubernetesObject({ ...object, root })
 }
 
-/** The object after a kustomization sets its namespace, which replaces that in the file, and the name of a Namespace. */
+/** Applies a kustomization's `namespace`: overwrites metadata.namespace, or metadata.name for a Namespace. */
 export function inTargetNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
   const field = object.kind === 'Namespace' ? 'name' : 'namespace'
   if (field === 'namespace' ? !isNamespaced(object) : namespace === '') return object

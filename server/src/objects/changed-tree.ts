@@ -5,8 +5,8 @@ import type { Entry, MappingNode, Node, ScalarNode, SequenceNode } from '../yaml
 export type FieldChange = (old: Node | undefined) => Node | undefined
 
 /**
- * The mapping with another value at the path, if the mappings above it exist. Lists on the way are changed in each item.
- * Returns the same mapping if nothing changes.
+ * Returns a copy of `root` with `change` applied to the field at a path. Missing parents are not created, and a list
+ * along the path is changed in every item. Returns `root` itself if nothing changes.
  */
 export function changeFieldAt(
   root: MappingNode,
@@ -43,7 +43,7 @@ export const createScalarNode = (text: string, { start, end } = NOWHERE): Scalar
   end,
 })
 
-/** The mapping with these texts as fields. */
+/** Returns a copy of `old`, or a new mapping, with these string fields added or overwritten. */
 export function withTextFields(
   old: MappingNode | undefined,
   texts: readonly (readonly [string, string])[],

@@ -31,7 +31,10 @@ export interface Suspect {
   path: Path
 }
 
-/** A changed place. It is in the new version, unless that lacks the object. Equal places are the same object. */
+/**
+ * A changed location, in the new version unless the object was removed. Causes are interned, so they can be compared by
+ * identity.
+ */
 export interface Cause {
   version: Version
   object: KubernetesObject
@@ -43,7 +46,10 @@ export interface ObjectChanges {
   counterpart(version: Version, object: KubernetesObject): KubernetesObject | undefined
   isChanged(version: Version, object: KubernetesObject): boolean
   differs(suspect: Suspect): boolean
-  /** The suspects that differ in the other version, one for each object. If none does, the first one. */
+  /**
+   * Returns the locations where the suspects differ between versions, at most one per object. Falls back to the first
+   * suspect.
+   */
   causes(suspects: readonly [Suspect, ...Suspect[]]): [Cause, ...Cause[]]
 }
 
@@ -54,7 +60,7 @@ export function formatKindAndName({ kind = 'Object', root }: KubernetesObject): 
   return `${kind} ${namespace ? formatNamespacedName(namespace, name) : name}`.trimEnd()
 }
 
-/** `identityOf` is equal for the two versions of an object. */
+/** Creates lookups for the differences between two versions. Objects with the same `identityOf` are paired. */
 export function createObjectChanges(
   objects: Versions<readonly KubernetesObject[]>,
   identityOf: (object: KubernetesObject) => string = formatKindAndName,
@@ -68,7 +74,7 @@ export function createObjectChanges(
     memoizeByObject((object: KubernetesObject) =>
       memoize((steps: string): Cause => {
         const relativePath: Path = JSON.parse(steps)
-        // A single value can come from the values of a chart.
+        // Points at the scalar itself and not at its entry, because the scalar can come from a chart's values file.
         const at = nodeAt(object.root, relativePath)?.type === 'scalar' ? atValue : atEntry
         return { version, object, at: at([...object.path, ...relativePath]) }
       }),
@@ -80,7 +86,9 @@ export function createObjectChanges(
     const [relativePath, otherObject] = [path.slice(object.path.length), counterpart(version, object)]
     if (!otherObject) return causeAt(version, object, relativePath)
     const differingPaths =
-      otherObject.root === object.root ? undefined : follow(contentOf(object), contentOf(otherObject), relativePath)
+      otherObject.root === object.root
+        ? undefined
+        : locateDifference(contentOf(object), contentOf(otherObject), relativePath)
     return (
       differingPaths &&
       (version === 'after'
@@ -108,7 +116,10 @@ export function createObjectChanges(
   }
 }
 
-/** In a document that go-yaml rejects, aliases can form a cycle or expand without limit. */
+/**
+ * Returns an object's value for comparison. Falls back to the text for an invalid document, whose aliases can form a
+ * cycle or expand without limit.
+ */
 const contentOf = memoizeByObject(({ root, document }: KubernetesObject): unknown => {
   if (document.problems.length > 0) return document.text
   const value = nodeToValue(root)
@@ -130,10 +141,10 @@ const keyOf = (value: unknown): string | undefined =>
   isCollection(value) ? collectionKey(value) : JSON.stringify(value)
 
 /**
- * Follows a path in two values, and goes on as long as only one part is new. Returns how far each has it; undefined if they are
- * equal there.
+ * Locates the difference between two values at `path`, and descends further while exactly one child differs. Returns
+ * the path reached in each value (list items can move), or undefined if the values are equal at `path`.
  */
-function follow(value: unknown, otherValue: unknown, path: Path): { own: Path; other: Path } | undefined {
+function locateDifference(value: unknown, otherValue: unknown, path: Path): { own: Path; other: Path } | undefined {
   const steps: Record<'own' | 'other', Path[number][]> = { own: [], other: [] }
   for (let [a, b] = [value, otherValue]; keyOf(a) !== keyOf(b); ) {
     if (!isCollection(a) || !isCollection(b)) return steps
@@ -150,10 +161,13 @@ function follow(value: unknown, otherValue: unknown, path: Path): { own: Path; o
   return undefined
 }
 
-/** The result is kept, because each item of a long list can be a suspect. */
+/** Cached, because each item of a long list can be a suspect. */
 const differingParts = memoizeByObject((a: object) => memoizeByObject((b: object) => findDifferingParts(a, b)))
 
-/** The keys or items of `a` that `b` does not have like this, each with the one that takes its place. Items can move. */
+/**
+ * Maps each key or index of `a` whose value differs in `b` to its counterpart in `b`, if any. List items that only
+ * moved count as unchanged, and the remaining items are paired in order.
+ */
 function findDifferingParts(a: object, b: object): Map<Path[number], Path[number] | undefined> {
   if (Array.isArray(a) && Array.isArray(b)) {
     const onlyIn = (items: unknown[], otherItems: unknown[]) => {

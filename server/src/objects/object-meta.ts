@@ -18,7 +18,10 @@ export interface ObjectMeta {
   ownerReferences: OwnerReference[]
   /** A template may add fields or keys, or a part is unreadable. Annotations do not count. */
   incomplete: boolean
-  /** The same for annotations. They are tracked apart, because charts put checksums and random values there. */
+  /**
+   * Like `incomplete`, for annotations. They are tracked separately, because charts put checksums and random values
+   * there.
+   */
   hasUnknownAnnotations: boolean
 }
 

@@ -39,9 +39,15 @@ export interface KubernetesObject {
   addedLabels?: readonly AddedLabels[] | undefined
   /** The values in `root` that patches have written, the latest last. */
   patches?: readonly PatchedValue[] | undefined
-  /** The folder of a kustomization that changes it in a way that only kustomize knows. */
+  /**
+   * Set if the object changes in an unknown way before it is applied. Names the cause: a kustomization's folder, or
+   * unknown Helm values.
+   */
   changedBy?: string
-  /** For the output of a template, which `document` then is. `outer` is where the object starts in the template. */
+  /**
+   * Set for template output. `document` is then the rendered text, and `outer` is the template document in which the
+   * object starts.
+   */
   rendered?: Rendered | undefined
   /** Converts a span of `document` to a range in the file at `uri`. */
   toRange(span: Span): Range
@@ -52,7 +58,7 @@ export interface KubernetesObject {
 /** Returns an object at its current place, for callers that keep objects while files are edited. */
 export type Locate = (object: KubernetesObject) => KubernetesObject
 
-/** The value at `path` of an object's root is written in another object, at `at`. */
+/** Records that the value at `path` comes from the patch `object`, where it is written at `at`. */
 export interface PatchedValue {
   path: Path
   object: KubernetesObject
@@ -65,13 +71,13 @@ export interface Rendered {
   sourceOf(span: Span): WrittenSpan
 }
 
-/** A span in the document of an object that represents its whole text. */
+/** A span in a source document. `object` is a stand-in for that whole document (see `createTextObject`). */
 export interface WrittenSpan {
   object: KubernetesObject
   span: Span
 }
 
-/** Where a place of an object is written: in its own file, in a patch, or in a template or its values. */
+/** Maps a place in a built object back to its source: the object's own file, a patch, a template or a values file. */
 export function findWrittenPlace(object: KubernetesObject, at: Place): { object: KubernetesObject; at: Place } {
   const relativePath = at.path.slice(object.path.length)
   const patch = object.patches?.findLast(({ path }) => isSamePath(path, relativePath.slice(0, path.length)))
@@ -88,7 +94,10 @@ export interface AddedLabels {
   /** Only to the objects, also to the templates of pods, or also to selectors. */
   to: 'objects' | 'templates' | 'selectors'
   added: readonly (readonly [key: string, value: string])[]
-  /** Where a kustomization has them, and the changes of it after which they are not added to selectors. */
+  /**
+   * The labels' location in the kustomization. `sparingSelectors` are the edits that stop it from adding them to
+   * selectors.
+   */
   source?: { object: KubernetesObject; path: Path; sparingSelectors: readonly Change[] }
 }
 
@@ -117,7 +126,7 @@ export const isFinalObject = (object: KubernetesObject): boolean =>
 export const hasPatchedKind = ({ patches = [] }: KubernetesObject): boolean =>
   patches.some(({ path }) => path[0] === 'kind')
 
-/** The labels that each matchLabels of the object gets in addition to its text, also one that a fix adds. */
+/** Returns the labels that kustomize adds to the object's matchLabels, including any matchLabels that a fix inserts. */
 export const labelsAddedToSelectors = (object: KubernetesObject): ReadonlyMap<string, string> =>
   new Map(listSelectorAdditions(object).flatMap(({ added }) => added))
 
@@ -132,8 +141,8 @@ export const listSourceScalars = ({ document, patches = [], rendered }: Kubernet
   )
 
 /**
- * Objects are read again for each question. A document stays the same until it is edited, even if it moves. One
- * document of a template can print several objects.
+ * Checks whether two instances represent the same source object. Instances are recreated for each query, but a document
+ * keeps its identity until it is edited. `rendered` distinguishes the objects that one template document prints.
  */
 export const isSameObject = (a: KubernetesObject, b: KubernetesObject): boolean =>
   a === b ||

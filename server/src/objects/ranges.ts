@@ -7,7 +7,7 @@ import type { KubernetesObject } from './object.ts'
 /** `extent`: all lines of a place, or only the first. */
 export type FindRange = (place: Place, extent?: 'all' | 'line') => Range
 
-/** For many places of one object at once. */
+/** Returns a function that converts places in one object to file ranges. */
 export function createRangeFinder(object: KubernetesObject): FindRange {
   const { root, text } = object.document
   const { spanOf } = createNodeLocator(root)
@@ -22,5 +22,5 @@ function firstLineOf(text: string, { start, end }: Span): Span {
   return { start, end: start + line.trimEnd().length }
 }
 
-/** One place of an object. */
+/** Converts a place in an object to a file range. */
 export const rangeOfPlace = (object: KubernetesObject, place: Place): Range => createRangeFinder(object)(place)

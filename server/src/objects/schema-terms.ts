@@ -120,7 +120,7 @@ export const withConstraints = (constraints: Constraints, schema: Schema): Schem
 
 export const setByServer = (schema: Schema): Schema => ({ ...schema, readOnly: true })
 
-/** The words of a schema about the versions that have a field. */
+/** The schema keywords that limit a field to a range of Kubernetes versions. */
 export type FieldVersions = Pick<Schema, 'x-since' | 'x-until'>
 
 /** Whether a version has a field. */

@@ -1,4 +1,4 @@
-/** The tree of a template that is not rendered has all of its branches. */
+/** Prunes the tree of an unrendered template, which contains all branches at once, to selected branches. */
 
 import { isDeepTree } from '../yaml/deep.ts'
 import { type Branch, createBranchFinder } from '../yaml/template/branches.ts'
@@ -12,7 +12,11 @@ export const findTemplateRegions = ({ document }: KubernetesObject) =>
   pairTemplateRegions(findTemplateParts(document.text))
 const UNSEEN: Branch = ['a condition in a document that was not read']
 
-/** The object with some of the branches; its document starts in `before`. Returns the same object if nothing is omitted. */
+/**
+ * Returns the object with only the entries and items whose template branch passes `isTaken`. `before` is the branch
+ * that is open at the start of its document. Returns the same object if nothing is removed, and undefined if nothing
+ * remains.
+ */
 export function keepTakenBranches(
   object: KubernetesObject,
   isTaken: (branch: Branch) => boolean,

@@ -2,7 +2,10 @@ import type { StreamDocument } from '../yaml/document.ts'
 import { rangeOfSpan } from '../yaml/lines.ts'
 import { createKubernetesObject, type KubernetesObject } from './object.ts'
 
-/** The text of a document as an object, because its comments and syntax errors belong to no other one. */
+/**
+ * Creates an empty stand-in object for a whole document, to which findings about comments and syntax errors can be
+ * attached.
+ */
 export const createTextObject = (uri: string, document: StreamDocument): KubernetesObject =>
   createKubernetesObject({
     uri,

@@ -113,7 +113,7 @@ function finalizerErrors({ finalizers, path }: ObjectMeta): ObjectMetaError[] {
   return errors
 }
 
-/** Only if both files contain it, because the server sets it. */
+/** Reports a changed uid, but only if both versions have a uid, because the server normally sets it. */
 function uidErrors({ uid, path }: ObjectMeta, old: ObjectMeta): ObjectMetaError[] {
   if (uid === '' || old.uid === '' || uid === old.uid || hasPlaceholder(uid) || hasPlaceholder(old.uid)) return []
   const error = invalidValueError('metadata.uid', atValue([...path, 'uid']), uid, 'field is immutable')

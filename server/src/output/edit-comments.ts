@@ -1,4 +1,4 @@
-/** An edit in words, as comments of YAML or of a patch. */
+/** Describes a candidate edit as comment lines for YAML or a patch. */
 import type { AllowEdit } from '../api/allow.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { toPrintableLine } from '../base/printable.ts'
@@ -10,7 +10,7 @@ export const formatCommentLine = (text: string): string => `# ${toPrintableLine(
 export const formatCommentSection = (title: string, lines: readonly string[]): string =>
   lines.length === 0 ? '' : [title, ...lines.map(line => `  ${line}`)].map(formatCommentLine).join('')
 
-/** One sentence per line, so that the danger is not beyond the edge of the window. */
+/** Puts each sentence of the title on its own line, so that a danger warning is visible without scrolling. */
 export const formatEditTitleComment = ({ sentences }: AllowEdit): string => sentences.map(formatCommentLine).join('')
 
 export const formatSideEffectsComment = (edit: AllowEdit): string =>

@@ -22,7 +22,10 @@ export function findBodyCheck(
   return resource === 'rolebindings' || resource === 'clusterrolebindings' ? 'binding' : undefined
 }
 
-/** A request of kubectl with the body that the object's file or the flags of "kubectl create" describe. */
+/**
+ * Attaches a body to a kubectl request if kube-apiserver checks the body's content. The body comes from the object's
+ * manifest or from the flags of "kubectl create".
+ */
 export function withRequestBody(
   request: ApiRequest,
   { change, names }: KubectlCommand,
@@ -40,7 +43,7 @@ export function withRequestBody(
   return { ...request, body: { name, ...(about.body ?? inFlags) } }
 }
 
-/** It is unknown unless all objects with this name agree. */
+/** Finds a CertificateSigningRequest's signerName. Returns {} unless all objects with that name agree. */
 function signerOf(about: LineObject, files: RequestFiles | undefined): Partial<RequestBody> {
   const signingRequests = about.body
     ? [about]
@@ -76,7 +79,7 @@ const isRule = (rule: unknown): boolean =>
 const isOwner = (owner: unknown): boolean =>
   isRequestMapping(owner) && [owner.apiGroup, owner.kind, owner.name].every(isText)
 
-/** Documents and callers without types can pass anything. */
+/** Validates a body at runtime, because it can come from a user's document or an untyped caller. */
 export const isRequestBody = (body: unknown): body is RequestBody =>
   isRequestMapping(body) &&
   (body.rules === undefined || (Array.isArray(body.rules) && body.rules.every(isRule))) &&

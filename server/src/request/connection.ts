@@ -22,10 +22,10 @@ export const isConnectionLine = (words: readonly Word[]): boolean =>
   words.some(({ text, quoted }) => !quoted && ARROWS.has(text))
 
 /**
- * "FROM -> TO [TCP|UDP|SCTP] [PORT]", or the protocol after the port. An end is an address, NAMESPACE/POD,
- * NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods with these
- * labels. The parentheses are optional, and so is the namespace of a pod or of labels. The destination and its port can
- * also be a URL.
+ * Parses "FROM -> TO [TCP|UDP|SCTP] [PORT]"; the protocol can also follow the port. An endpoint is an address,
+ * NAMESPACE/POD, NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods
+ * with these labels. The parentheses are optional, and so is the namespace of a pod or of labels. The destination and
+ * its port can also be a URL.
  */
 export function parseConnectionLine(words: readonly Word[]): { requests: [Connection] } | Rejected {
   const [from, arrow, to, ...behind] = words
@@ -49,7 +49,10 @@ export interface Address {
   port?: number | undefined
 }
 
-/** undefined if the text is not a URL. */
+/**
+ * Extracts a URL's host and port, with the default ports for http and https. Returns undefined if the text is not a
+ * URL.
+ */
 export function parseUrlAddress(url = ''): Address | undefined {
   const [, scheme, host, port] = /^([a-z][\w+.-]*):\/\/(?:[^/@]*@)?(\[[^\]]*\]|[\w.-]+)(?::(\d+))?/i.exec(url) ?? []
   if (host === undefined) return undefined
@@ -57,7 +60,10 @@ export function parseUrlAddress(url = ''): Address | undefined {
   return { host: host.toLowerCase().replace(/\.$/, ''), port: port === undefined ? usual : Number(port) }
 }
 
-/** As DNS resolves it, a host without a dot is a Service in the namespace of the source. */
+/**
+ * Builds a TCP connection to a host and port. As in cluster DNS, a host without a dot resolves to a Service in the
+ * source's namespace.
+ */
 export function connectionToAddress({ host, port }: Address, from: End, offset: number): Connection | Rejected {
   const isService = !('ip' in from) && isDns1123Label(host) && host !== LOCALHOST
   const home = 'namespace' in from && from.namespace !== undefined && { namespace: from.namespace }
@@ -79,10 +85,13 @@ export function parseProtocolAndPort(words: readonly Word[]): Pick<Connection, '
   const before = PROTOCOLS[first.text.toUpperCase()]
   const named = before ?? PROTOCOLS[second?.text.toUpperCase() ?? '']
   const number = before ? second : first
-  const odd = words[named ? 2 : 1]
+  const extraWord = words[named ? 2 : 1]
   if (!number) return { protocol: before }
-  if (odd)
-    return requestProblem(odd.offset, `Unexpected "${odd.text}" after the port. Example: ${EXAMPLES.connection}.`)
+  if (extraWord)
+    return requestProblem(
+      extraWord.offset,
+      `Unexpected "${extraWord.text}" after the port. Example: ${EXAMPLES.connection}.`,
+    )
   const port = /^\d{1,5}$/.test(number.text) ? Number(number.text) : 0
   if (port < 1 || port > 65535)
     return requestProblem(number.offset, `"${number.text}" is not a port number. Use 1 to 65535.`)
@@ -127,8 +136,10 @@ const BARE_LABELS = /^(?:([^/.=]+)\/)?(.*)$/
 function readLabels(text: string, offset: number): End | Rejected {
   const [, namespace, inner = ''] = LABELS_IN_PARENTHESES.exec(text) ?? BARE_LABELS.exec(text) ?? []
   const pairs = inner.split(',').map(pair => pair.split('='))
-  const sound = pairs.every(pair => pair.length === 2 && isLabelKey(pair[0] ?? '') && isLabelValue(pair[1] ?? ''))
-  if (!sound || (namespace !== undefined && !isDns1123Label(namespace))) {
+  const areLabelsValid = pairs.every(
+    pair => pair.length === 2 && isLabelKey(pair[0] ?? '') && isLabelValue(pair[1] ?? ''),
+  )
+  if (!areLabelsValid || (namespace !== undefined && !isDns1123Label(namespace))) {
     return requestProblem(offset, `"${text}" has invalid labels. Example: NAMESPACE/(app=web,tier=front).`)
   }
   return { namespace, podLabels: Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value])) }
@@ -139,12 +150,15 @@ const kindOf = (word: string): string => resolveResourceName(word).known?.kind ?
 const looksLikeAddress = (text: string): boolean =>
   /^(?:\d+\.){3}\d+$/.test(text) || (/^\[?[0-9A-Fa-f:.]+\]?$/.test(text) && text.includes(':'))
 
-/** The arrow, a port after its end ("db/postgres:5432", "[::1]:80"), a port and its protocol ("8080/TCP"). */
+/**
+ * Patterns for splitting words: the arrow, a port suffix ("db/postgres:5432", "[::1]:80"), and a port with its protocol
+ * ("8080/TCP").
+ */
 const ARROW = /->|→/
 const PORT_OF_END = /^(?:[^:[]|\[[^\]]*\])+:(?=\d{1,5}(?:\/|$))/
 const PORT_AND_PROTOCOL = /^(?:\d{1,5}(?=\/(?:tcp|udp|sctp)$)|(?:tcp|udp|sctp)(?=[/:]\d{1,5}$))/i
 
-/** The words of a connection, also if the notation has no spaces between them. */
+/** Splits compact notation into separate words: "web->db:5432/TCP" becomes "web", "->", "db", "5432", "TCP". */
 export function splitConnectionWords(words: readonly Word[]): Word[] {
   const apart = words.flatMap(word => (ARROW.test(word.text) ? atArrow(word) : [word]))
   const arrow = apart.findIndex(({ text }) => text === '->' || text === '→')
@@ -167,7 +181,10 @@ function atArrow(word: Word): Word[] {
   )
 }
 
-/** Splits a word in two, without the separator. */
+/**
+ * Splits a word at a one-character separator. `at` is the length of the matched prefix, and `taken` is 1 if that prefix
+ * includes the separator.
+ */
 function cut(word: Word, at: number | undefined, taken: 0 | 1): Word[] {
   if (at === undefined || word.quoted) return [word]
   return [piece(word, 0, at - taken), piece(word, at - taken + 1)]
@@ -181,7 +198,7 @@ const piece = ({ text, offset, quoted }: Word, start: number, end?: number): Wor
 
 /** "shop/web → db/postgres TCP 5432", "10.0.0.7 → shop/(app=web) TCP 80"; can be parsed as a request again. */
 export function formatConnection({ from, to, protocol, port }: Connection): string {
-  // Only in a URL does a name without a namespace mean a Service, even if a workload has the same name.
+  // A Service without a namespace is written as a URL, because a bare name could be parsed as a workload.
   if ('service' in to && to.namespace === undefined && (protocol ?? 'TCP') === 'TCP')
     return `${formatEnd(from)} → tcp://${[to.service, port].filter(Boolean).join(':')}`
   return [formatEnd(from), '→', formatEnd(to), protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')

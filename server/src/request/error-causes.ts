@@ -6,7 +6,10 @@ import { type Rejected, requestProblem } from './problem.ts'
 const UNREADABLE_POLICY =
   "kube-apiserver cannot read the file in --audit-policy-file. Check the path, and that a volume mounts it into kube-apiserver's pod."
 
-/** Leads from an error about a rejected object to its places in the files; undefined if the text is not such an error. */
+/**
+ * Locates the cause of a pasted error about a rejected CSIDriver or audit policy in the files. Returns undefined if the
+ * text is not such an error.
+ */
 export function explainObjectError(
   text: string,
   files: RequestFiles | undefined,

@@ -18,7 +18,10 @@ export interface Arguments {
   rest: Word[]
 }
 
-/** From "-n --namespace NAME, -A --all-namespaces": an uppercase word means that the flag has a value. */
+/**
+ * Parses a flag specification such as "-n --namespace NAME, -A --all-namespaces". An uppercase word means that the flag
+ * takes a value.
+ */
 export function parseFlagTable(text: string): FlagTable {
   const table = new Map<string, FlagSpec>()
   for (const flag of text.split(',')) {
@@ -66,18 +69,18 @@ export function countLeadingFlags(words: readonly Word[], table: FlagTable, end:
   return at
 }
 
-interface Given {
+interface ParsedFlags {
   given: { name: string; value: Word }[]
   tookNext: boolean
 }
 
-function readFlag(word: Word, next: Word | undefined, table: FlagTable, end: number): Given | Rejected {
+function readFlag(word: Word, next: Word | undefined, table: FlagTable, end: number): ParsedFlags | Rejected {
   const equals = word.text.indexOf('=')
   const spelling = equals < 0 ? word.text : word.text.slice(0, equals)
   const inline =
     equals < 0 ? undefined : { ...word, text: word.text.slice(equals + 1), offset: word.offset + equals + 1 }
   const spec = table.get(spelling)
-  if (!spec) return readCluster(word, next, table, end) ?? requestProblem(word.offset, unknownFlag(spelling, table))
+  if (!spec) return readShortFlags(word, next, table, end) ?? requestProblem(word.offset, unknownFlag(spelling, table))
   if (spec.takes === 'nothing' || inline) {
     return { given: [{ name: spec.name, value: inline ?? { ...word, text: 'true' } }], tookNext: false }
   }
@@ -85,10 +88,15 @@ function readFlag(word: Word, next: Word | undefined, table: FlagTable, end: num
   return { given: [{ name: spec.name, value: next }], tookNext: true }
 }
 
-/** "-it" is "-i -t"; "-nshop" is "-n shop". */
-function readCluster(word: Word, next: Word | undefined, table: FlagTable, end: number): Given | Rejected | undefined {
+/** Parses combined short flags: "-it" is "-i -t", and "-nshop" is "-n shop". Returns undefined if a flag is unknown. */
+function readShortFlags(
+  word: Word,
+  next: Word | undefined,
+  table: FlagTable,
+  end: number,
+): ParsedFlags | Rejected | undefined {
   if (word.text.startsWith('--')) return undefined
-  const given: Given['given'] = []
+  const given: ParsedFlags['given'] = []
   for (let i = 1; i < word.text.length; i++) {
     const spec = table.get(`-${word.text[i]}`)
     if (!spec) return undefined

@@ -4,9 +4,8 @@ import { type Rejected, requestProblem } from './problem.ts'
 import { createUser } from './user.ts'
 
 /**
- * What kube-apiserver answers to a request that is not allowed (forbiddenMessage of k8s.io/apiserver
- * pkg/endpoints/handlers/responsewriters/errors.go), with the object's name before it. In logs and in a Status as JSON,
- * quotes are escaped.
+ * Matches kube-apiserver's Forbidden message, optionally preceded by the object's name (forbiddenMessage in
+ * k8s.io/apiserver pkg/endpoints/handlers/responsewriters/errors.go). Quotes may be escaped, as in logs and in JSON.
  */
 const FORBIDDEN =
   /(?:"([^"\\]*)\\*"\s*is\s*forbidden:\s*)?User\s*\\*"((?:[^"\\]|\\+[^"\\])*)\\*"\s*cannot\s*([^\s"\\]+)\s*(?:path\s*\\*"([^"\\]*)\\*"|resource\s*\\*"([^"\\]*)\\*"\s*in\s*API\s*group\s*\\*"([^"\\]*)\\*"\s*(?:in\s*the\s*namespace\s*\\*"([^"\\]*)\\*"|at\s*the\s*cluster))/g
@@ -19,7 +18,10 @@ const UNQUOTED =
 const OLD_WORDING =
   /(?:"([^"\\]*)\\*" is forbidden: )?User \\*"?([^\s"\\]+)\\*"? cannot (\S+) ([\w-]+)(?:\.([\w.-]+))?(\/[\w-]+)? (?:in the namespace \\*"?([a-z0-9-]+)|at the cluster scope)/g
 
-/** The requests that the errors in a text are about, each once. A terminal breaks lines anywhere, also in a name. */
+/**
+ * Extracts the distinct denied requests from pasted Forbidden errors. Lines are rejoined first, because a terminal can
+ * wrap in the middle of a name.
+ */
 export function parseForbiddenErrors(lines: readonly string[]): ApiRequest[] {
   const unquoted = Array.from(lines.join(' ').matchAll(UNQUOTED), match => {
     const request = requestOf(match)
@@ -48,8 +50,8 @@ const RULE_LISTS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonReso
 const quotedIn = (text = ''): string[] => Array.from(text.matchAll(/"([^"]*)"/g), ([, word = '']) => word)
 
 /**
- * The writes that errors of escalation prevention are about, with the missing rules. The error has no namespace, but kubectl
- * apply prints it before. Otherwise it is `namespace`, where "" means that it is unknown.
+ * Extracts the rejected writes, with their missing rules, from RBAC escalation errors. The error has no namespace, but
+ * kubectl apply prints one before it. The fallback is `namespace`, where "" means unknown.
  */
 export function parseEscalationErrors(given: string, namespace: string): ApiRequest[] {
   const text = given.replace(/\\+("?)/g, (_, quote) => quote || '\\')
@@ -77,13 +79,15 @@ function listIn(rule: string, list: string): string[] {
   return start < 0 ? [] : quotedIn(rule.slice(start, rule.indexOf(']', start)))
 }
 
-/** The error of the label-permission webhook, as its code and its article word it. */
+/**
+ * Matches the label-permission webhook's error, in the wording of its source code and of the article that describes it.
+ */
 export const LABEL_WEBHOOK = /(?:User\([^()]*\)|Your roles) don['’]?t have the permission/i
 
 export const NOT_UNDERSTOOD =
   'Whichrule does not understand this error, so it cannot say what rejected the request. To check RBAC, enter the request, such as "create pods -n shop --as alice".'
 
-/** What an error without a complete request means, by its words. The first row that matches counts. */
+/** Advice for errors that contain no complete request. The first matching pattern wins. */
 const REJECTIONS: readonly [RegExp, string][] = [
   [
     /is attempting to grant RBAC permissions not currently held/,
@@ -132,7 +136,10 @@ const REJECTIONS: readonly [RegExp, string][] = [
   [/is forbidden: |^\s*(?:Error from server\b|[Ee]rror: )/, NOT_UNDERSTOOD],
 ]
 
-/** What an error means that does not name a user and a request; undefined if the text is not such an error. */
+/**
+ * Returns advice for an error from which no request can be extracted, or undefined if the text is not recognized as an
+ * error.
+ */
 export function describeUnusableError(text: string): Rejected | undefined {
   for (const [words, message] of REJECTIONS) {
     const at = text.search(words)
@@ -141,6 +148,7 @@ export function describeUnusableError(text: string): Rejected | undefined {
   return undefined
 }
 
+/** Builds a denied request from the capture groups of `FORBIDDEN` or `UNQUOTED`. */
 function requestOf([, name = '', user = '', verb = '', path, what = '', apiGroup = '', namespace = '']: readonly (
   | string
   | undefined

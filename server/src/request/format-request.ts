@@ -36,7 +36,9 @@ export function formatVerbAndTarget(request: RequestAttributes): string {
 
 const OF_MANY: ReadonlySet<string> = new Set(['list', 'watch', 'deletecollection'])
 
-/** The namespace of a request for a Namespace is its own name. */
+/**
+ * Formats the namespace: "in shop", "in all namespaces". Empty for a Namespace object, where it would repeat the name.
+ */
 function formatPlace({ apiGroup, resource, namespace, name, verb }: RequestAttributes): string {
   if (apiGroup === '' && resource === 'namespaces' && namespace === name) return ''
   if (namespace !== '') return `in ${namespace === ANY_NAMESPACE ? 'any namespace' : namespace}`
@@ -47,7 +49,7 @@ function formatPlace({ apiGroup, resource, namespace, name, verb }: RequestAttri
 const formatActing = ({ actingAs }: ApiRequest): string =>
   actingAs ? ` acting as ${formatUser({ user: actingAs.name, groups: actingAs.groups ?? [] })}` : ''
 
-/** Without the groups that the name implies. undefined: no user. */
+/** Formats a user as "alice (dev)", omitting implied groups. Returns undefined if there is no user. */
 function formatUser({ user, groups }: Pick<RequestAttributes, 'user' | 'groups'>): string | undefined {
   if (user === undefined) return undefined
   const implied = impliedGroups(user)

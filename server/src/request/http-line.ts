@@ -9,7 +9,7 @@ const LINE = /^\s*(\S+)\s+(\S+)/
 /** "GET /path?query as alice groups dev,ops": recognized by a second word that starts with "/" or is a complete http URL. */
 export const isHttpLine = (line: string): boolean => /^\s*\S+\s+(?:\/|https?:\/\/)/.test(line)
 
-/** The method and the URL are used as written, including quotes in the URL. */
+/** Parses "METHOD URL [as USER …]". The method and URL are taken literally, without shell unquoting. */
 export function parseHttpLine(line: string): { requests: ApiRequest[] } | Rejected {
   const [start = '', method = '', url = ''] = LINE.exec(line) ?? []
   const words = splitShellWords(line, start.length)

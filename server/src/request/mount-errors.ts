@@ -1,4 +1,7 @@
-/** Events about a volume that cannot be attached or mounted. For a PVC-backed volume, they name the PersistentVolume. */
+/**
+ * Parses events about failed attaches and mounts. For a PVC-backed volume, these events name the PersistentVolume
+ * instead of the pod's volume.
+ */
 
 import type { ParsedRequest } from '../api/request.ts'
 import type { FilePod, FileVolume, RequestFiles } from './kubectl/objects.ts'
@@ -30,14 +33,18 @@ interface VolumeOfPod {
 export const isMountError = (text: string): boolean => MOUNT.test(text)
 
 /**
- * Finds the mounts that an error can be about. If no pod in the files fits, it is about a sample pod of the CSIDriver
- * that it names. `home` is the namespace of workloads without one.
+ * Finds the mounts that an error may refer to. If no pod in the files matches, falls back to a sample pod for a
+ * CSIDriver that the error names. `defaultNamespace` is the default namespace for workloads.
  */
-export function readMountError(text: string, files: RequestFiles | undefined, home: string | undefined): ParsedRequest {
+export function readMountError(
+  text: string,
+  files: RequestFiles | undefined,
+  defaultNamespace: string | undefined,
+): ParsedRequest {
   const error = parseMountError(text)
-  const mounts = findFailedVolumes(error, files?.pods?.(home) ?? []).map(({ pod, volume, podName }) => ({
+  const mounts = findFailedVolumes(error, files?.pods?.(defaultNamespace) ?? []).map(({ pod, volume, podName }) => ({
     pod: {
-      namespace: pod.namespace ?? error.namespace ?? home ?? 'default',
+      namespace: pod.namespace ?? error.namespace ?? defaultNamespace ?? 'default',
       name: error.podName ?? podName ?? pod.name,
     },
     volume: { name: volume.name },
@@ -77,7 +84,10 @@ function matchVolumeName({ pod, volume }: VolumeOfPod, name: string): VolumeOfPo
   return binding || volume.name === name ? { pod, volume, podName: binding?.podName } : undefined
 }
 
-/** Finds the volumes that can have a generated name: those of the driver in the error, or else those of its pod. */
+/**
+ * Finds candidates for a generated PersistentVolume name: dynamically provisioned volumes of the driver that the error
+ * names or, as a fallback, of the pod that it names.
+ */
 function findProvisionedVolumes({ words, podName }: MountError, volumes: readonly VolumeOfPod[]): VolumeOfPod[] {
   const provisioned = volumes.filter(({ volume }) => volume.provisioner !== undefined)
   const ofNamedDriver = provisioned.filter(({ volume }) => words.has(volume.provisioner ?? ''))

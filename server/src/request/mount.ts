@@ -7,9 +7,8 @@ import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import { quoteShellWord, type Word } from './words.ts'
 
 /**
- * "mount NAMESPACE/POD volume NAME [apiserver VERSION] [kubelet VERSION] [selinux]": the volume of a pod in the
- * files. Driver, claim and everything else are looked up there. "mount DRIVER [inline] [fsGroup]" has the same options,
- * and needs no pod.
+ * Parses "mount NAMESPACE/POD volume NAME [apiserver VERSION] [kubelet VERSION] [selinux]". The driver and claim are
+ * looked up in the files later. The form "mount DRIVER [inline] [fsGroup]" accepts the same options and needs no pod.
  */
 export function parseMountLine(line: string, words: readonly Word[]): { requests: [Mount] } | Rejected {
   const [, pod, keyword, volume, ...rest] = words
@@ -30,7 +29,7 @@ export function parseMountLine(line: string, words: readonly Word[]): { requests
   return { requests: [{ pod: { namespace, name }, volume: { name: volume.text }, ...asked }] }
 }
 
-/** Unlike other names, that of a driver can have capital letters. */
+/** Checks for a valid driver name. Unlike most Kubernetes names, it can contain uppercase letters. */
 export const isDriverName = (text: string): boolean => isDns1123Subdomain(text.toLowerCase())
 
 /** The options that describe the sample pod of "mount DRIVER". */
@@ -51,8 +50,8 @@ function readDriverMount(driver: string, options: readonly Word[], end: number):
 const VOLUME_WORDS = /\b(?:driver|volume|pvc|claim|mount|fsgroup|token|attach|kubelet|selinux)/i
 
 /**
- * Reads a question in plain English about a driver, such as "is fsGroup applied to a PVC?", as the mount of a sample pod. The
- * answer to a mount lists everything that the driver gets, so the words only have to choose the pod.
+ * Converts an English question about a driver, such as "is fsGroup applied to a PVC?", into a sample mount. Keywords
+ * are enough to configure the sample pod, because a mount's explanation covers every aspect anyway.
  */
 export function readDriverQuestion(text: string, listDrivers: () => readonly string[]): Mount | undefined {
   if (!text.trimEnd().endsWith('?') || !VOLUME_WORDS.test(text)) return undefined
@@ -67,7 +66,7 @@ export function readDriverQuestion(text: string, listDrivers: () => readonly str
 
 const SAMPLE_FS_GROUP = 1000
 
-/** Creates the question about a driver for which no pod is known. The answer states what it assumes. */
+/** Creates a mount query with a placeholder pod. The explanation notes that the pod is assumed. */
 export const createSampleMount = (driver: string, { isInline = false, hasFsGroup = false } = {}): Mount => ({
   isPodAssumed: true,
   pod: { namespace: '<namespace>', name: '<pod name>', ...(hasFsGroup && { fsGroup: SAMPLE_FS_GROUP }) },
@@ -77,6 +76,7 @@ export const createSampleMount = (driver: string, { isInline = false, hasFsGroup
 const PARTS = ['apiserver', 'kubelet'] as const
 const OPTIONS = [...PARTS, 'selinux']
 
+/** Parses the options "apiserver VERSION", "kubelet VERSION" and "selinux". */
 function readCluster(words: readonly Word[], end: number): Pick<Mount, 'cluster' | 'node'> | Rejected {
   const cluster: NonNullable<Mount['cluster']> = {}
   let node: Mount['node']
@@ -84,7 +84,7 @@ function readCluster(words: readonly Word[], end: number): Pick<Mount, 'cluster'
     const { text, offset } = words[i] as Word
     const part = PARTS.find(name => name === text)
     if (text === 'selinux') node = { selinux: true }
-    else if (!part) return requestProblem(offset, oddWord(text))
+    else if (!part) return requestProblem(offset, describeUnexpectedWord(text))
     else {
       const version = words[++i]
       if (!version) return requestProblem(end, `A version is missing after "${text}". Use ${KNOWN_VERSIONS}.`)
@@ -102,7 +102,7 @@ function isVersion(text: string): boolean {
   return range !== undefined && range.from === range.to
 }
 
-function oddWord(text: string): string {
+function describeUnexpectedWord(text: string): string {
   const suggestion = findNearestWord(text, OPTIONS)
   return suggestion === undefined
     ? `Unexpected "${text}" after the volume. Options: ${OPTIONS.join(', ')}.`

@@ -2,7 +2,10 @@ import type { ApiRequest } from '../api/request.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import { createUser, DEFAULT_USER } from './user.ts'
 
-/** The namespace of a question about who can send a request in any namespace. "" is a request for all at once. */
+/**
+ * In a who-has-access query, means "in at least one namespace". In contrast, "" means a single request across all
+ * namespaces.
+ */
 export const ANY_NAMESPACE = '*'
 
 /**
@@ -27,8 +30,8 @@ export interface RequestAttributes {
 }
 
 /**
- * Adds the optional parts of a request, but no groups to a user's own. A missing user is the default one. Values of the
- * wrong type count as missing, because callers without types should not get exceptions.
+ * Fills in a request's optional fields. A missing user becomes the default user, but a given user gets no implied
+ * groups. Values of the wrong type count as missing, so that untyped callers get no exceptions.
  */
 export function normalizeRequest(given: ApiRequest): RequestAttributes {
   const request: Partial<ApiRequest> = given ?? {}
@@ -73,8 +76,8 @@ export const formatNamelessRequest = (request: RequestAttributes): string =>
   isNameless(request) ? `${request.verb} requests have no object name in their URL` : 'the request has no object name'
 
 /**
- * The same for authorization: with the impersonated user, and with the name of a create request, which an access review and
- * a server-side apply pass to the authorizer.
+ * Like `normalizeRequest`, but returns the attributes that the authorizer sees. It uses the impersonated user, and
+ * keeps the name of a create request from an access review or a server-side apply.
  */
 export function toAuthorizationAttributes(given: ApiRequest): RequestAttributes {
   const { name, groups } = given?.actingAs ?? {}
@@ -86,7 +89,9 @@ export function toAuthorizationAttributes(given: ApiRequest): RequestAttributes 
     : attributes
 }
 
-/** The request as an access review asks about it. */
+/**
+ * Marks the name of a create or deletecollection request as visible to the authorizer, as it is in an access review.
+ */
 export const toAccessReviewRequest = (request: ApiRequest): ApiRequest =>
   request.name && normalizeRequest(request).name === '' ? { ...request, isNameAuthorized: true } : request
 

@@ -1,4 +1,7 @@
-/** Errors in which kube-apiserver rejects an object. They have no request, so they lead to a place in the files. */
+/**
+ * Parses errors in which kube-apiserver rejects a CSIDriver or an audit policy. They contain no request to explain, so
+ * the result is used to locate the cause in the files.
+ */
 
 /** What such an error tells about the object. */
 export type ObjectError =

@@ -1,6 +1,6 @@
 /**
- * An error such as "dial tcp 10.0.3.7:6379: i/o timeout" names no source, and often an address that no file knows. The files
- * tell which connections it can be about: those to a Service with that port that a policy denies.
+ * Infers the endpoints of a connection error. An error such as "dial tcp 10.0.3.7:6379: i/o timeout" names no source,
+ * and its address is often in no file. The candidates are the denied connections to Services with that port.
  */
 
 import type { Connection, End, ParsedRequest } from '../api/request.ts'
@@ -12,18 +12,23 @@ import { type Rejected, requestProblem } from './problem.ts'
 export interface DialError {
   address: Address
   url: string | undefined
-  /** The name could not be resolved, so the failed connection is that to the cluster DNS. */
+  /** DNS resolution failed, so the connection to check goes to the cluster DNS. */
   isLookup: boolean
 }
 
 interface Destination {
   /** As it is typed after the arrow: "shop/cache 6379". */
   title: string
-  /** The name by which its clients know it. */
+  /** The host name that clients use for the destination. */
   host: string
   connectFrom(source: End): Connection | Rejected
 }
 
+/**
+ * Infers the connections behind a dial error. Pods whose configuration mentions the host are assumed to be the sources.
+ * Otherwise it searches for denied connections to the possible destinations, and asks the user unless there is exactly
+ * one.
+ */
 export function findFailedConnections(error: DialError, network: FileNetwork, pods: readonly FilePod[]): ParsedRequest {
   const { address } = error
   const callers = isForApiServer(error) ? [] : pods.filter(pod => callsHost(pod, address.host))
@@ -37,7 +42,10 @@ export function findFailedConnections(error: DialError, network: FileNetwork, po
     )
   }
   const destinations = possibleDestinations(error, network.services)
-  const candidates = destinations.map(destination => ({ destination, cutOff: findCutOff(destination, pods, network) }))
+  const candidates = destinations.map(destination => ({
+    destination,
+    cutOff: findBlockedPods(destination, pods, network),
+  }))
   const [only, ...further] = candidates.flatMap(({ destination, cutOff }) => cutOff.map(pod => ({ destination, pod })))
   if (!only || further.length > 0) return requestProblem(0, listCandidates(candidates, network))
   const connection = only.destination.connectFrom(endOf(only.pod))
@@ -64,7 +72,10 @@ const PRIVATE_ADDRESS =
 /** The paths that clients of kube-apiserver ask for. */
 const API_PATH = /^https:\/\/[^/]*\/(?:api(?:\/v1)?|apis|version|openapi)(?:[/?]|$)/
 
-/** Pods get the cluster IP of the Service "kubernetes" in their environment, so their errors do not have its name. */
+/**
+ * Recognizes a call to kube-apiserver by its path and port. Errors show only an IP address, because pods get the
+ * cluster IP of the Service "kubernetes" from their environment.
+ */
 const isForApiServer = ({ address, url = '' }: DialError): boolean =>
   isAddress(address.host) &&
   !isLoopbackHost(address.host) &&
@@ -79,6 +90,10 @@ function writtenDestination({ address, isLookup }: DialError): Destination {
   return { title: 'kube-system/kube-dns UDP 53', host, connectFrom: from => ({ from, to, protocol: 'UDP', port: 53 }) }
 }
 
+/**
+ * Lists the destinations that the error's address may stand for. An unknown private address may be any Service with
+ * that port.
+ */
 function possibleDestinations(error: DialError, services: readonly FileService[]): Destination[] {
   const { host, port = 0 } = error.address
   const destinationAt = (title: string, name: string, to: End): Destination => ({
@@ -101,8 +116,11 @@ function possibleDestinations(error: DialError, services: readonly FileService[]
   return inCluster.length > 0 ? inCluster : [writtenDestination(error)]
 }
 
-/** If some of the pods that cannot connect name the destination, the error is from one of them. */
-function findCutOff(destination: Destination, pods: readonly FilePod[], { isDenied }: FileNetwork): FilePod[] {
+/**
+ * Finds the pods that policies block from reaching the destination. Prefers pods whose configuration mentions its host
+ * name.
+ */
+function findBlockedPods(destination: Destination, pods: readonly FilePod[], { isDenied }: FileNetwork): FilePod[] {
   const isCutOff = (pod: FilePod) => {
     const connection = destination.connectFrom(endOf(pod))
     return !('problem' in connection) && !isOwnService(pod, connection.to) && isDenied(connection)
@@ -116,6 +134,7 @@ const isOwnService = (pod: FilePod, to: End): boolean =>
     ? pod.services().includes(to.service) && pod.namespace === to.namespace
     : 'podName' in to && pod.services().includes(to.podName)
 
+/** Formats the message that asks the user to name the source, with the blocked pods as suggestions. */
 function listCandidates(
   candidates: readonly { destination: Destination; cutOff: readonly FilePod[] }[],
   { hasGaps }: FileNetwork,
@@ -134,7 +153,10 @@ function listCandidates(
   return `The error does not name its source. Cut off ${lists.join('; ')}. Enter one, such as "${titleOfPod(pod)} -> ${first.destination.title}".`
 }
 
-/** A name without a dot can be any word, so it only counts in a URL or with a port, and in the namespace of the Service. */
+/**
+ * Checks whether a pod's commands, arguments or environment mention the host. A name without a dot could be any word,
+ * so it counts only in a URL or with a port, and resolves in the pod's namespace.
+ */
 function callsHost({ namespace, texts }: FilePod, host: string): boolean {
   const withoutDomain = (name: string) => name.replace(/\.svc(?:\..*)?$/, '')
   const wanted = withoutDomain(host)

@@ -21,9 +21,10 @@ import { parseVerbLine } from './verb-line.ts'
 import { splitShellWords, type Word } from './words.ts'
 
 /**
- * Parses a request in any form: an HTTP line, verb and resource, a kubectl command, the text of an error, a flow,
- * a connection, a mount, a document or fields. `files` have the objects that a kubectl command can name with -f, and custom resources, `namespace` is that of
- * commands without one, by default that of the context. kubectl has the version `kubernetesVersion`, by default the newest.
+ * Parses a request in any supported form: an HTTP line, a verb and resource, a kubectl command, a pasted error, a
+ * Hubble flow, a connection, a mount, or a YAML or JSON document.
+ * `files` resolves -f arguments, custom resources and pods. `namespace` applies if the text names none, and defaults to
+ * the kubectl context's namespace. `kubernetesVersion` is also used as kubectl's version, and defaults to the newest.
  */
 export function parseRequest(
   text: string,
@@ -53,17 +54,20 @@ export function parseRequest(
   const mount = readDriverQuestion(text, () => [
     ...new Set(files?.objectsOfKind?.('CSIDriver').map(({ name }) => name)),
   ])
-  return mount ? { requests: [mount] } : (laterLine(text, parsed.problem.offset) ?? parsed)
+  return mount ? { requests: [mount] } : (findMultilineProblem(text, parsed.problem.offset) ?? parsed)
 }
 
-/** Whether it is an error that a client, a pod or kube-apiserver got, or a flow that a policy dropped. */
+/** Checks whether the text is a recognized error message, or a Hubble flow that a policy dropped. */
 export const isErrorText = (text: string): boolean =>
   isPodError(text) ||
   parseObjectError(text) !== undefined ||
   readHubbleFlows(text).some(isDeniedFlow) ||
   parseForbiddenErrors([text]).length + parseEscalationErrors(text, '').length > 0
 
-/** The lines of a pasted text, without the frame and padding of a terminal. An input box has removed the line breaks. */
+/**
+ * Splits pasted text into lines and strips terminal borders and padding. Border characters also separate lines, because
+ * an input box strips line breaks.
+ */
 const withoutBorders = (text: string): string[] =>
   text
     .split(/[\n│┃║]/)
@@ -75,22 +79,25 @@ const withoutBorders = (text: string): string[] =>
     )
     .filter(line => line !== '')
 
-/** The request that a text is for: of several, the main one. undefined if it is not for the API server. */
+/** Returns the main request of a parse result, or undefined if that is not an API request. */
 export function mainRequest(parsed: ParsedRequest): ApiRequest | undefined {
   const request = 'requests' in parsed ? parsed.requests[parsed.main ?? 0] : undefined
   return request && 'verb' in request ? request : undefined
 }
 
-/** The error for a second line after a request. A line that ends with a backslash continues. */
-function laterLine(text: string, odd: number): ParsedRequest | undefined {
+/**
+ * Returns a clearer error if parsing failed after the first line. `errorOffset` is the offset of the failure. A trailing
+ * backslash continues a line.
+ */
+function findMultilineProblem(text: string, errorOffset: number): ParsedRequest | undefined {
   const end = text.replace(/\\\r?\n/g, continuation => ' '.repeat(continuation.length)).indexOf('\n', text.search(/\S/))
   const next = end < 0 ? 0 : text.slice(end).search(/\S/)
-  if (end < 0 || next < 0 || odd < end) return undefined
+  if (end < 0 || next < 0 || errorOffset < end) return undefined
   return requestProblem(end + next, 'A request must be on one line. Enter each request separately.')
 }
 
 function parseLine(text: string, files: RequestFiles | undefined, namespace: string, version: Minor): ParsedRequest {
-  if (isHttpLine(text)) return withAccount(text, parseHttpLine(text), files, namespace)
+  if (isHttpLine(text)) return resolveShortAccountName(text, parseHttpLine(text), files, namespace)
   const words = splitShellWords(text)
   return 'problem' in words
     ? words
@@ -100,6 +107,7 @@ function parseLine(text: string, files: RequestFiles | undefined, namespace: str
 const WHO_CAN =
   'To see who has access, enter the request without "who can" in "Show Who Has Access..." or after "whichrule permissions".'
 
+/** Dispatches a tokenized line to the parser for kubectl commands, connections, mounts, or a verb and resource. */
 function parseWords(
   line: string,
   given: readonly Word[],
@@ -116,14 +124,14 @@ function parseWords(
   const ends = splitConnectionWords(words)
   if (isConnectionLine(ends)) return parseConnectionLine(ends)
   if (words[0]?.text === 'mount') return parseMountLine(line, words)
-  return withAccount(line, parseVerbLine(line, words, namespace, files?.resource), files, namespace)
+  return resolveShortAccountName(line, parseVerbLine(line, words, namespace, files?.resource), files, namespace)
 }
 
 /**
- * "shop/web" and "web" can be a service account, unless the name is quoted. This is not for kubectl commands, errors and
- * documents, whose user is what kube-apiserver gets.
+ * Expands an unquoted user name such as "shop/web" or "web" to the service account that it refers to. Not used for
+ * kubectl commands, errors and documents, whose user names are literal.
  */
-function withAccount(
+function resolveShortAccountName(
   line: string,
   parsed: ParsedRequest,
   files: RequestFiles | undefined,

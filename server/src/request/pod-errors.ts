@@ -28,7 +28,10 @@ export const isPodError = (text: string): boolean =>
   [URL_ERROR, DIAL, LOOKUP, REFUSED].some(pattern => pattern.test(text)) ||
   readClientError(text) !== undefined
 
-/** undefined if the text is not such an error. `namespace` is that of workloads without one. */
+/**
+ * Converts a connection or mount error into requests, or returns undefined for any other text. `namespace` is the
+ * default namespace for workloads.
+ */
 export function readPodError(
   text: string,
   files: RequestFiles | undefined,
@@ -52,7 +55,7 @@ function readDialError(text: string): DialError | undefined {
   return address && { address, url, isLookup: false }
 }
 
-/** Some errors show themselves that no policy has caused them. */
+/** Returns an explanation if the error's text already rules out a network policy as the cause. */
 function whyNotByPolicy(text: string): string | undefined {
   if (OF_KUBELET.test(text))
     return "The kubelet has sent this request from the pod's node, so no policy for pods can block it."

@@ -31,11 +31,11 @@ export function findShortRequestLine(request: ApiRequest): string | undefined {
     attributes.resourceRequest ? verbLine(attributes, request.labels) : undefined,
     httpLine(attributes),
   ]
-  return candidates.find(line => says(line, request))
+  return candidates.find(line => isRoundTripOf(line, request))
 }
 
-/** Whether the line is parsed as this request, including the parts that only some kinds use. */
-function says(line: string | undefined, request: ApiRequest): boolean {
+/** Checks whether parsing `line` reproduces the request. False if the request has fields that a line cannot express. */
+function isRoundTripOf(line: string | undefined, request: ApiRequest): boolean {
   if (
     line === undefined ||
     request.kind !== undefined ||
@@ -104,7 +104,7 @@ function httpLine(attributes: RequestAttributes): string | undefined {
   return [method, url + query, ...who, ...(user === undefined ? [] : groupWords(attributes))].join(' ')
 }
 
-/** undefined for half a surrogate pair, which URLs cannot contain. */
+/** URL-encodes the text. Returns undefined if it contains a lone surrogate. */
 function encoded(text: string): string | undefined {
   try {
     return encodeURI(text)
@@ -121,7 +121,7 @@ function groupWords(attributes: RequestAttributes): string[] {
   return groups.flatMap(group => ['group', quoteShellWord(group)])
 }
 
-/** Without the last group if kube-apiserver adds it to the others. */
+/** Returns the groups that a line has to list, omitting a trailing group that kube-apiserver adds automatically. */
 function namedGroups({ user = '', groups }: RequestAttributes): readonly string[] {
   const others = groups.slice(0, -1)
   return others.length > 0 && groupsOfUser(user, others)[others.length] === groups.at(-1) ? others : groups

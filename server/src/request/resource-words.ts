@@ -9,7 +9,7 @@ import { type Minor, NEWEST } from '../kubernetes/version.ts'
 import { findVirtualResource, virtualResources } from '../kubernetes/well-known.ts'
 
 /** The resource that a word of a request line names, as in a URL. */
-export interface NamedTarget {
+export interface ResolvedResource {
   apiGroup: string
   resource: string
   /** Unknown resources are assumed to be namespaced. */
@@ -22,16 +22,19 @@ export interface NamedTarget {
 
 /** Finds a custom resource of the files by plural, singular, kind or short name; `group` is undefined if it is not written. */
 export interface FindResource {
-  (word: string, group?: string): Omit<NamedTarget, 'known'> | undefined
-  /** That of a running cluster. A resource of another version does not hide a custom one with the same name. */
+  (word: string, group?: string): Omit<ResolvedResource, 'known'> | undefined
+  /**
+   * The version of a live cluster. A built-in resource that this version does not serve does not shadow a custom
+   * resource.
+   */
   version?: Minor | undefined
 }
 
 /**
- * "pods", "Pod", "po", "deployments.apps", "deployments.v1.apps". Built-in resources come first, as for kubectl, then those
- * of the files, and then those of well-known projects.
+ * Resolves a resource name such as "pods", "Pod", "po", "deployments.apps" or "deployments.v1.apps". As in kubectl,
+ * built-in resources take precedence. Next come CRDs in the files, then CRDs of well-known projects.
  */
-export function resolveResourceName(word: string, find?: FindResource): NamedTarget {
+export function resolveResourceName(word: string, find?: FindResource): ResolvedResource {
   const dot = word.indexOf('.')
   const name = dot < 0 ? word : word.slice(0, dot)
   const group = dot < 0 ? '' : readGroup(name, word.slice(dot + 1), find)
@@ -71,7 +74,7 @@ const groupOfVirtualResource = (name: string): string =>
   virtualResources.find(({ resource }) => resource.split('/')[0] === name)?.group ?? ''
 
 /** The resource of a kind; for unknown groups, the most likely plural. */
-export const resourceOfKind = (group: string, kind: string): NamedTarget =>
+export const resourceOfKind = (group: string, kind: string): ResolvedResource =>
   namedTarget(inGroup(group, kind), group, guessResourcePlural(kind.toLowerCase()))
 
 export function guessResourcePlural(singular: string): string {
@@ -81,12 +84,15 @@ export function guessResourcePlural(singular: string): string {
 
 const VERSION = /^v\d{1,3}(?:(?:alpha|beta)\d{1,3})?(?:\.|$)/
 
-const namedTarget = (known: ApiResource | undefined, group: string, word: string): NamedTarget =>
+const namedTarget = (known: ApiResource | undefined, group: string, word: string): ResolvedResource =>
   known
     ? { apiGroup: known.group, resource: known.resource, namespaced: known.namespaced, known }
     : { apiGroup: group, resource: word, namespaced: true, known }
 
-/** In kubectl's order: built-in resources of the newest Kubernetes, then third-party resources, then the last removed. */
+/**
+ * Picks the resource for a name without a group. Prefers built-in resources of the newest version, as kubectl does,
+ * then third-party resources, then the most recently removed resource.
+ */
 function preferred(word: string): ApiResource | undefined {
   const candidates = suggestResources(word).map(({ resource }) => resource)
   const served = candidates.filter(resource => isServedAt(resource, NEWEST))

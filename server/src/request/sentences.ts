@@ -77,7 +77,7 @@ function withoutQuestionMark(words: readonly Word[]): readonly Word[] {
   return [...words.slice(0, -1), ...(text === '' ? [] : [{ ...last, text }])]
 }
 
-/** undefined if the words do not start like a sentence. */
+/** Rewrites the start of a sentence to request syntax. Returns undefined if the words do not start like a sentence. */
 function rewriteStart(words: readonly Word[]): readonly Word[] | undefined {
   const first = words[0]?.text ?? ''
   if (LINE_VERBS.has(first) || first === 'mount' || first === 'kubectl') return undefined
@@ -136,7 +136,10 @@ function matchesWord(part: string, word: Word | undefined): boolean {
   return !word.quoted && part.split('|').includes(word.text.toLowerCase())
 }
 
-/** undefined if the words do not start with the pattern. Captured words keep their offsets for error messages. */
+/**
+ * Applies a rewrite at the start of the words, or returns undefined if it does not match. Captured words keep their
+ * offsets for error messages.
+ */
 function rewritePrefix(words: readonly Word[], rewrite: Rewrite): Word[] | undefined {
   if (!matchesAt(words, 0, rewrite)) return undefined
   const [pattern, replacement] = rewrite

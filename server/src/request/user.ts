@@ -6,7 +6,7 @@ import type { Word } from './words.ts'
 
 export type User = Pick<ApiRequest, 'user' | 'groups'>
 
-/** The user that a typed name means. `doubt` says why it can mean several. */
+/** The result of resolving a typed user name. `doubt` is the error message if the name is ambiguous. */
 export interface MeantUser {
   user: string
   doubt?: string
@@ -18,7 +18,10 @@ export const DEFAULT_USER = 'someone'
 /** Failed authentication: no user. */
 export const NO_USER: User = { user: null }
 
-/** The given groups with system:authenticated, or else those that the name implies (system:authenticated, a service account's …). */
+/**
+ * Creates a user with the given groups plus system:authenticated. Without `groups`, uses the groups that the name
+ * implies, such as a service account's groups.
+ */
 export const createUser = (name: string, groups?: string[]): User => ({
   user: name,
   groups: groupsOfUser(name, groups),
@@ -41,7 +44,7 @@ export function readUserWords(given: readonly Word[], end: number): User | Rejec
   const words = given.flatMap(flagAsWords)
   const [as, name] = words
   if (!as) return defaultUser()
-  if (as.text !== 'as') return requestProblem(as.offset, oddWord(as.text, ['as']))
+  if (as.text !== 'as') return requestProblem(as.offset, describeUnexpectedWord(as.text, ['as']))
   if (!name) return requestProblem(end, 'A user name is missing after "as".')
   const groups = readGroups(words.slice(2), end)
   if (groups && 'problem' in groups) return groups
@@ -66,7 +69,7 @@ function readGroups(words: readonly Word[], end: number): string[] | undefined |
     const keyword = words[i] as Word
     const value = words[i + 1]
     if (keyword.text !== 'groups' && keyword.text !== 'group') {
-      return requestProblem(keyword.offset, oddWord(keyword.text, ['groups', 'group']))
+      return requestProblem(keyword.offset, describeUnexpectedWord(keyword.text, ['groups', 'group']))
     }
     if (!value) return requestProblem(end, `A name is missing after "${keyword.text}".`)
     groups.push(keyword.text === 'group' ? [value.text] : splitList(value.text))
@@ -74,10 +77,10 @@ function readGroups(words: readonly Word[], end: number): string[] | undefined |
   return groups.flat()
 }
 
-/** "a,b" is two, "" none. */
+/** Splits a comma-separated list, dropping empty items. */
 const splitList = (text: string): string[] => text.split(',').filter(part => part !== '')
 
-function oddWord(text: string, expected: string[]): string {
+function describeUnexpectedWord(text: string, expected: string[]): string {
   const suggestion = findNearestWord(text, expected)
   const hint = suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`
   return `Unexpected "${text}".${hint} Put the user at the end: as alice groups dev,ops.`

@@ -11,7 +11,7 @@ import {
   describeUngroupedResource,
   type FindResource,
   isVirtualResource,
-  type NamedTarget,
+  type ResolvedResource,
   resolveResourceName,
 } from './resource-words.ts'
 import { createUser, defaultUser, NO_USER, readUserWords, type User } from './user.ts'
@@ -20,7 +20,10 @@ import type { Word } from './words.ts'
 const FLAGS = parseFlagTable(`
   -n --namespace NAME, -A --all-namespaces, --as USER, --as-group GROUP, --subresource NAME, -l --selector LABELS`)
 
-/** The verbs that a line can start with; connections are get or create. "*" is for roles that allow every verb. */
+/**
+ * The verbs that a line can start with. Streams such as exec use get or create. "*" queries for roles that allow every
+ * verb.
+ */
 export const LINE_VERBS: ReadonlySet<string> = new Set([
   ...resourceVerbs,
   ...specialVerbs.map(({ verb }) => verb).filter(verb => !verb.includes('<')),
@@ -28,9 +31,10 @@ export const LINE_VERBS: ReadonlySet<string> = new Set([
 ])
 
 /**
- * "VERB RESOURCE[/SUBRESOURCE|/NAME] [NAME] [-n NAMESPACE|in NAMESPACE|-A] [-l LABELS] [--as USER [--as-group GROUP …]]".
- * The verb is used as written ("get pods" is get, although kubectl sends list). The default namespace is "default"; for
- * cluster-scoped resources -n is ignored, and the namespace of a request for a Namespace is its own name.
+ * Parses "VERB RESOURCE[/SUBRESOURCE|/NAME] [NAME] [-n NAMESPACE|in NAMESPACE|-A] [-l LABELS] [--as USER [--as-group
+ * GROUP …]]". The verb is taken literally: "get pods" is get, although kubectl sends list. The namespace defaults to
+ * `current`. For cluster-scoped resources, -n is ignored except with bind and use. For a Namespace, the namespace is
+ * the object's own name.
  */
 export function parseVerbLine(
   line: string,
@@ -80,7 +84,10 @@ export function parseCanI(
     : { requests: parsed.requests.map(request => ('verb' in request ? toAccessReviewRequest(request) : request)) }
 }
 
-/** kubectl reads "pods/log" as a pod named log, and has --subresource (pkg/cmd/auth/cani.go). */
+/**
+ * Splits "pods/log" into a type and a name. kubectl auth can-i reads it as a pod named log, and needs --subresource for
+ * subresources (pkg/cmd/auth/cani.go).
+ */
 function withoutSubresource(resource: Word, objects: Word[], find: FindResource | undefined): Word[] {
   const [type = '', name = ''] = resource.text.split('/')
   if (!isKnownSubresource(resolveResourceName(type, find), name, find)) return objects
@@ -92,7 +99,10 @@ const CAN_I = 'kubectl auth can-i get pods'
 const withoutResource = ({ text }: Word, offset: number): Rejected =>
   requestProblem(offset, `A resource is missing after "${text}". Example: ${EXAMPLES.verb}.`)
 
-/** `args` start with the resource. */
+/**
+ * Builds a resource request from parsed arguments. The first positional argument is the resource, and `place` is the
+ * namespace.
+ */
 function requestFor(
   verb: string,
   args: Arguments,
@@ -118,7 +128,9 @@ interface Clauses {
   who: Word[]
 }
 
-/** Splits off the parts that start with "in" and "as". The resource can have such a name, so it is skipped. */
+/**
+ * Splits off the clauses "in NAMESPACE" and "as USER …". The resource and flag values are never treated as keywords.
+ */
 function splitClauses(words: readonly Word[]): Clauses {
   const isWord = (text: string) => (word: Word, i: number) => i > 0 && !word.quoted && word.text === text
   const flagless = words.map((word, i) => (takesValue(words[i - 1]) ? { ...word, quoted: true } : word))
@@ -154,8 +166,12 @@ function labelsOf({ flags }: Arguments): { labels: Record<string, string> } | un
   return { labels: Object.fromEntries(terms.map(({ key, values }) => [key, values[0] ?? ''])) }
 }
 
-type RequestedObject = NamedTarget & { subresource: string; name: string }
+type RequestedObject = ResolvedResource & { subresource: string; name: string }
 
+/**
+ * Parses "RESOURCE[/SUBRESOURCE|/NAME] [NAME]". The part after the slash is a subresource if it is a known subresource
+ * or if a name follows.
+ */
 function readRequestedObject(args: Arguments, find: FindResource | undefined): RequestedObject | Rejected {
   const [first, second, third] = args.positional
   if (third) return requestProblem(third.offset, `Unexpected "${third.text}": a request can have only one object name.`)
@@ -178,15 +194,18 @@ function readRequestedObject(args: Arguments, find: FindResource | undefined): R
   return { ...namedTarget, subresource, name }
 }
 
-/** Resolves the word before the slash. A role can name a subresource without its resource, and then has the API group. */
-function resolveParentResource(word: string, tail: string, find: FindResource | undefined): NamedTarget {
+/**
+ * Resolves the resource before the slash. As a fallback, takes the API group from a role that lists the whole
+ * "resource/subresource".
+ */
+function resolveParentResource(word: string, tail: string, find: FindResource | undefined): ResolvedResource {
   const namedTarget = resolveResourceName(word, find)
   const inRole = namedTarget.isUnknown && tail !== '' ? find?.(`${word}/${tail}`) : undefined
   return inRole ? resolveResourceName(`${word}.${inRole.apiGroup}`, find) : namedTarget
 }
 
-/** "pods/log/web-0" must be "pods/log web-0". */
-function slashMessage(text: string, { known, resource }: NamedTarget): string {
+/** Formats the error for a name with a slash. For "pods/log/web-0", it suggests "pods/log web-0". */
+function slashMessage(text: string, { known, resource }: ResolvedResource): string {
   const [subresource = '', ...name] = text.split('/')
   const better = known?.subresources.has(subresource) ? `${resource}/${subresource} ${name.join('/')}` : undefined
   const hint = better === undefined ? `Example: ${EXAMPLES.verb}.` : `Did you mean "${better}"?`
@@ -200,7 +219,11 @@ const CUSTOM_METRICS = 'custom.metrics.k8s.io'
  * Tells a subresource ("pods/log") from the name of an object ("deploy/web"). Discovery does not list all subresources
  * that RBAC checks: some are virtual ("nodes/metrics"), and those of extensions are only known from the roles in the files.
  */
-function isKnownSubresource({ apiGroup, resource, known }: NamedTarget, tail: string, find?: FindResource): boolean {
+function isKnownSubresource(
+  { apiGroup, resource, known }: ResolvedResource,
+  tail: string,
+  find?: FindResource,
+): boolean {
   if (tail === '') return false
   const path = `${resource}/${tail}`
   const isServed = known ? known.subresources.has(tail) : tail === 'status' || tail === 'scale'

@@ -31,7 +31,10 @@ function skipBlanks(line: string, at: number): number {
   return next
 }
 
-/** Whether a word would start with the backslash of a continued line. An input box turns the line break into a space. */
+/**
+ * Checks for a leftover line continuation: a backslash before whitespace or at the end. An input box turns the line
+ * break into a space.
+ */
 const isLoneBackslash = (line: string, at: number): boolean =>
   line[at] === '\\' && (at + 1 === line.length || isSpaceInLine(line[at + 1]))
 
@@ -71,7 +74,10 @@ function isApostrophe(line: string, at: number): boolean {
   return /^'(?:[dmst]|ll|re|ve)(?:[\s.,:;)]|$)/.test(line.slice(at, at + 4)) || !line.includes("'", at + 1)
 }
 
-/** In double quotes, a backslash escapes itself and the quote. */
+/**
+ * Reads a quoted string, or returns undefined if it is not closed. In double quotes, a backslash escapes itself and the
+ * quote.
+ */
 function readQuoted(line: string, start: number, quote: string): { text: string; end: number } | undefined {
   let text = ''
   for (let at = start + 1; at < line.length; at++) {

@@ -5,7 +5,7 @@ kind: Policy
 rules:
 `
 
-const WITH_TARGETS = `${HEAD}  - level: Request
+const WITH_DEPLOYMENTS = `${HEAD}  - level: Request
     verbs: ["create", "update", "patch"]
     resources:
       - group: apps
@@ -25,7 +25,7 @@ export const expectRules: readonly RulePage[] = [
       fixes:
         'Replaces the expected answer, if the change is intended. An editor can also change the policies to allow or log the request.',
       bad: `${PROMISE}\n${HEAD}  - level: Metadata\n    omitStages: [RequestReceived]\n`,
-      good: `${PROMISE}\n${WITH_TARGETS}`,
+      good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,
     },
   },
   {
@@ -35,8 +35,8 @@ export const expectRules: readonly RulePage[] = [
       finds: 'An "# expect:" comment that cannot be checked.',
       why: 'The comment looks like a test, but tests nothing: its request or its answer cannot be read, its file has no policy that answers it, or its document has too many expectations. The form is "# expect: REQUEST => ANSWER".',
       fixes: 'Adds the missing answer, or corrects a misspelled one.',
-      bad: `${PROMISE.toLowerCase()}\n${WITH_TARGETS}`,
-      good: `${PROMISE}\n${WITH_TARGETS}`,
+      bad: `${PROMISE.toLowerCase()}\n${WITH_DEPLOYMENTS}`,
+      good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,
     },
   },
 ]

@@ -1,6 +1,8 @@
 import type { RulePage } from './rule-page.ts'
 
-/** Their examples need a Go file next to a role, so docs/operators.md has them. */
+/**
+ * Rules for kubebuilder RBAC markers. Their examples need both a Go file and a role, so they are in docs/operators.md.
+ */
 export const markerRules: readonly RulePage[] = [
   {
     id: 'rbac/chart-lacks-permission',

@@ -12,7 +12,7 @@ export const PRESETS = Object.keys(PRESET_DESCRIPTIONS) as readonly Preset[]
 
 export const isPreset = (value: unknown): value is Preset => PRESETS.some(preset => preset === value)
 
-/** The message for an unknown preset, and the one that it resembles. */
+/** Returns the error message for an unknown preset, and the most similar valid name. */
 export function describeUnknownPreset(name: unknown): { message: string; suggestion?: string | undefined } {
   const choices = `is not a preset. Use one of: ${PRESETS.join(', ')}.`
   if (typeof name !== 'string') return { message: `This ${choices}` }

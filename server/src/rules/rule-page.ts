@@ -2,8 +2,7 @@ import type { RuleDocs, RuleInfo } from '../analyzers/rule.ts'
 import type { Preset } from '../api/problem.ts'
 
 /**
- * The part of a rule that its page, the configuration's schema and the SARIF rule list need. Rules of all kinds have
- * it.
+ * The metadata that every rule has, used for its documentation page, the configuration schema and the SARIF rule list.
  */
 export interface RulePage extends Omit<RuleInfo, 'docs'> {
   docs: Omit<RuleDocs, 'bad' | 'good'> & Partial<Pick<RuleDocs, 'bad' | 'good'>>

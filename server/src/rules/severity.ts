@@ -5,7 +5,7 @@ interface Configurable {
   rule: string
   severity: Severity
   tags?: readonly ProblemTag[]
-  /** Set if it is not that of its rule. */
+  /** Overrides the rule's preset for this problem. */
   preset?: Preset
 }
 
@@ -14,16 +14,25 @@ type Configuration = Pick<CheckOptions, 'rules' | 'presets'>
 const findConfiguredSeverity = (rule: string, { rules = {} }: Configuration) =>
   Object.hasOwn(rules, rule) ? rules[rule] : undefined
 
-/** Whether a problem is not reported. A severity turns a rule on without its preset. */
-export function isOff(problem: Pick<Configurable, 'rule' | 'preset'>, configuration: Configuration): boolean {
+/**
+ * Checks whether the configuration disables a problem. An explicit severity enables a rule even if the rule's preset is
+ * disabled.
+ */
+export function isProblemDisabled(
+  problem: Pick<Configurable, 'rule' | 'preset'>,
+  configuration: Configuration,
+): boolean {
   const severity = findConfiguredSeverity(problem.rule, configuration)
   const preset = problem.preset ?? (severity ? undefined : ruleById(problem.rule)?.preset)
   return severity === 'off' || (preset !== undefined && !configuration.presets?.includes(preset))
 }
 
-/** The problem or finding with the configured severity of its rule; [] if it is off. A consequence only fades its text. */
+/**
+ * Applies the configured severity to a problem or finding; [] if it is disabled. A problem tagged 'consequence' keeps
+ * its severity, because it only serves to fade text.
+ */
 export function applyConfiguredSeverity<P extends Configurable>(problem: P, configuration: Configuration): P[] {
-  if (isOff(problem, configuration)) return []
+  if (isProblemDisabled(problem, configuration)) return []
   const severity = findConfiguredSeverity(problem.rule, configuration)
   return [severity && !problem.tags?.includes('consequence') ? { ...problem, severity } : problem]
 }

@@ -1,4 +1,4 @@
-/** Finds the service account that people mean by "shop/web" or "web". */
+/** Resolves short names such as "shop/web" or "web" to a service account. */
 
 import { mapTask, runSync, type Task } from '../base/task.ts'
 import { listAnd } from '../base/wording.ts'
@@ -17,8 +17,8 @@ import { type DeclaredParticipant, findMatches } from './target-selection/partic
 import { chooseRelease } from './target-selection/releases.ts'
 
 /**
- * Resolves the name after --as to a full user name. A short name means a service account, unless a binding or an audit
- * policy has a user of exactly this name. `likely` is the namespace of the question.
+ * Resolves the argument of --as to a full user name. A short name means a service account, unless a binding or an audit
+ * policy has a user with exactly this name. `likely` is the query's namespace, which is preferred if several match.
  */
 export function findMeantUser(user: string, snapshot: Snapshot, likely = 'default'): MeantUser {
   const parts = user.split('/')
@@ -52,8 +52,9 @@ function listUserNames({ kind, root, path }: KubernetesObject): string[] {
 }
 
 /**
- * Charts are only rendered if no other target has the account. This is a heuristic: of several charts, only those whose
- * name is a part of the account's name are tried, because with a free release name any chart would fit any account.
+ * Finds the service accounts with this name, preferring entry points. Charts are only rendered if no other target has
+ * the account. If there are several charts, a heuristic tries only charts that the user named or whose name is part of
+ * the account's name, because any chart would match any account with a suitable release name.
  */
 function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredParticipant[]> {
   const { built: targets, charts } = yield* snapshot.targets()
@@ -62,13 +63,13 @@ function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredPart
   const ofEntryPoints = accountsIn(targets.filter(isEntryPoint).filter(isEnabled))
   const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(targets.filter(isEnabled))
   if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
-  const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
-  const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isSpelled(chart))
+  const isInAccountName = ({ chart }: InstallableChart) => name.includes(chart.name)
+  const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isInAccountName(chart))
   const releaseOptions = toReleaseOptions({})
   const releases = yield* mapTask(likely, chart =>
-    isSpelled(chart) ? chooseRelease(chart, [participant], releaseOptions) : chart.deploy(releaseOptions),
+    isInAccountName(chart) ? chooseRelease(chart, [participant], releaseOptions) : chart.deploy(releaseOptions),
   )
-  // The namespace of a release is up to the question, unless the user has set it.
+  // Clear the release namespace so that the query can supply it, unless the user configured it.
   return releases.flatMap((release, i) =>
     accountsIn([release]).map(member =>
       member.namespace === release.namespace && !likely[i]?.definition.namespace

@@ -1,4 +1,7 @@
-/** A test of Chainsaw names files with parts of objects, which it compares with the cluster. They are never applied as they are. */
+/**
+ * Finds the files with partial objects that Chainsaw tests compare with the cluster. These files are never applied as
+ * manifests.
+ */
 
 import { memoizeByObject } from '../base/memoize.ts'
 import { matchesGlob } from '../helm/pattern.ts'
@@ -7,7 +10,7 @@ import { structAt } from './gitops/kinds.ts'
 import { resolvePath } from './kustomize/kustomization.ts'
 import type { SourceFile } from './source-file.ts'
 
-/** The paths of the files that a test asserts or patches with, and that none applies. */
+/** Returns the paths of the files that a test uses as an assertion or patch, and that no test applies. */
 export function findAssertionFiles(files: readonly SourceFile[]): Set<string> {
   const uses = files.flatMap(listFilesUsedByTest)
   if (uses.length === 0) return new Set()
@@ -30,7 +33,7 @@ export const listFilesUsedByTest = memoizeByObject((file: SourceFile) => {
   const specs = tests
     .filter(test => test.text('apiVersion').startsWith('chainsaw.kyverno.io/'))
     .map(test => structAt(test, 'spec'))
-  // A Test has steps, and a StepTemplate is one.
+  // A Test has a list of steps, while a StepTemplate's spec is a single step.
   const actions = specs.flatMap(spec => [spec, ...spec.structs('steps')]).flatMap(step => step.structs('try'))
   return actions.flatMap(action =>
     [...APPLYING_OPERATIONS, ...PARTIAL_OPERATIONS].flatMap(operation => {

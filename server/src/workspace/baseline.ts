@@ -10,16 +10,16 @@ import type { Node } from '../yaml/tree.ts'
 import { createCheckContext, type FeatureOptions } from './feature-options.ts'
 import { supportedObjects } from './supported-objects.ts'
 
-/** The object before the change; undefined if it did not exist. */
+/** Returns the version of a policy before the change, or undefined if it did not exist. */
 export interface FindOld {
   (object: KubernetesObject, analyzer: Analyzer): KubernetesObject | undefined
-  /** The same for objects of other kinds; absent if there is no baseline. */
+  /** The same lookup for kinds without an analyzer. Absent if there is no baseline. */
   ofOtherKind?: (object: KubernetesObject) => KubernetesObject | undefined
 }
 
 /**
- * Pairs objects with those before the change, by API group, kind, namespace and name. If several have the same name,
- * the last one applies, as for kubectl apply.
+ * Creates a lookup for the previous version of an object, matched by API group, kind, namespace and name. Among
+ * duplicates the last object wins, as with kubectl apply.
  */
 export function createBaseline(texts: readonly SourceText[] = []): FindOld {
   if (texts.length === 0) return () => undefined
@@ -45,8 +45,8 @@ function indexPolicies(texts: readonly SourceText[]): Map<string, KubernetesObje
 }
 
 /**
- * Looks up objects of other kinds in the baseline. They are read on demand, because most rules only need the old
- * object.
+ * Creates the baseline lookup for kinds without an analyzer. The index is built lazily, because most rules only need
+ * the old policy.
  */
 function createOtherKindFinder(texts: readonly SourceText[]): NonNullable<FindOld['ofOtherKind']> {
   const known = once(() => {
@@ -67,8 +67,8 @@ const identifyOtherObject = ({ root, apiVersion, kind }: KubernetesObject): stri
   ])
 
 /**
- * A baseline of files that may never have been applied. An object that kube-apiserver rejects was never stored, so it has no
- * old version.
+ * Like `createBaseline`, for files that may never have been applied. Ignores old objects that kube-apiserver rejects,
+ * because they were never stored.
  */
 export function createAcceptedBaseline(texts: readonly SourceText[], options: FeatureOptions): FindOld {
   const find = createBaseline(texts)
@@ -87,8 +87,8 @@ export function createAcceptedBaseline(texts: readonly SourceText[], options: Fe
 }
 
 /**
- * The key by which a policy is found in the baseline. It uses the names in the file, because a target can give an
- * object another namespace. undefined without a name: such an object is always new.
+ * Returns a policy's key in the baseline. It uses the name and namespace as written in the file, because a target can
+ * change the namespace. Returns undefined for an object without a name, which always counts as new.
  */
 function identifyPolicy({ document, path, kind: written }: KubernetesObject, analyzer: Analyzer): string | undefined {
   const root = nodeAt(document.root, path)

@@ -1,4 +1,4 @@
-/** What the rules run on: each object as each target builds it, with the clusters that it is compared with. */
+/** Provides the input of the rules: each object as each target builds it, with the clusters to check it against. */
 
 import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
@@ -24,48 +24,67 @@ import { isAsWritten } from './target-selection/chosen-cluster.ts'
 
 export interface BuiltObject {
   object: KubernetesObject
-  /** The path of its target; undefined in a plain file. */
+  /** The path of the object's target. Undefined for a plain file. */
   overlay: string | undefined
-  /** If its target is a chart. */
+  /** Only set if the target is a chart. */
   release?: CheckedRelease
-  /** Its own target. Only these objects can contradict it. All plain files that can share a cluster count as one. */
+  /**
+   * Returns the objects of the same target, for finding contradictions. Plain files that can share a cluster count as
+   * one target.
+   */
   targetCluster(): Cluster
-  /** With all targets that can share a cluster with it. Only what these also lack is missing. */
+  /** Returns the objects of all targets that can share a cluster with this target, for finding missing objects. */
   shared(): Cluster
-  /** The widest cluster: it also has all charts, which are rendered for this. Gaps that name no namespace are left out. */
+  /**
+   * Returns the widest cluster, which also includes the charts and has to render them. Gaps without a known namespace
+   * are omitted.
+   */
   withCharts(): Task<Cluster>
 }
 
-/** The objects that are built from a document, that a patch in it changes, or that have lines from it. */
+/**
+ * Finds the objects that kustomize and Helm build from a source document, so that rules check the final output. For
+ * example, a Role in a base gives one object for each overlay, and a patch gives the objects that it changes.
+ */
 export function* findBuiltObjects(
   snapshot: Snapshot,
   source: SourceDocument,
   options: CheckOptions,
 ): Task<BuiltObject[]> {
-  const path = snapshot.files.get(source.uri)?.path ?? ''
-  const { charts, includedCharts, grouped } = yield* snapshot.targets()
-  yield* grouped()
+  const { grouped: groupTargets } = yield* snapshot.targets()
+  // Grouping is slow and cached. Run it here, where the task can pause, because the finder below needs it synchronously.
+  yield* groupTargets()
   const releaseOptions = toReleaseOptions(options)
-  // What includes a chart can disable a policy that its other users get.
-  const releases = yield* mapTask(
-    [...charts, ...includedCharts].filter(chart => isFileOfChart(chart, path)),
-    chart => listCheckedReleases(chart, releaseOptions, path),
-  )
-  const { target: name } = options
-  return snapshot
-    .memo(createBuiltObjectFinder)(source, releases, releaseOptions)
-    .filter(({ overlay }) => typeof name !== 'string' || overlay === undefined || snapshot.nameOf(overlay) === name)
+  const releases = yield* renderChartsOfFile(snapshot, source.uri, releaseOptions)
+  const objects = snapshot.memo(createBuiltObjectFinder)(source, releases, releaseOptions)
+  if (typeof options.target !== 'string') return objects
+  return objects.filter(({ overlay }) => overlay === undefined || snapshot.nameOf(overlay) === options.target)
 }
 
-/** For each document, the resources of a target that have a value from it. */
+/**
+ * Renders the releases to check for each chart that contains a file. An included chart is also rendered alone, because
+ * its parent can disable a policy that the chart's other users get.
+ */
+function* renderChartsOfFile(
+  snapshot: Snapshot,
+  uri: string,
+  releaseOptions: ReleaseOptions,
+): Task<CheckedRelease[][]> {
+  const path = snapshot.files.get(uri)?.path ?? ''
+  const { charts, includedCharts } = yield* snapshot.targets()
+  const owningCharts = [...charts, ...includedCharts].filter(chart => isFileOfChart(chart, path))
+  return yield* mapTask(owningCharts, chart => listCheckedReleases(chart, releaseOptions, path))
+}
+
+/** Indexes a target's resources by the documents that contribute values to them. */
 const resourcesByDocument = memoizeByObject(({ resources }: Target) =>
   groupBy(
     resources.flatMap(resource => {
-      // A patch can be written in an object that is patched itself.
+      // Collect patches transitively, because the object that contains a patch can itself be patched.
       const written = new Set([resource.object])
       for (const { patches = [] } of written) for (const { object } of patches) written.add(object)
       for (const kustomization of listSelectorChanges(resource.object)) written.add(kustomization)
-      // Tracing each line of an output takes long, and a CRD has thousands, but no problems.
+      // Skip CRDs. Mapping their thousands of rendered lines to sources is slow, and they get no diagnostics.
       const isChecked = resource.object.kind !== 'CustomResourceDefinition'
       const documents = [...written].flatMap(({ outer, rendered }) =>
         rendered && isChecked ? [...rendered.documents()] : [outer],
@@ -76,22 +95,30 @@ const resourcesByDocument = memoizeByObject(({ resources }: Target) =>
   ),
 )
 
-/** The kustomizations that add labels to the selectors of a NetworkPolicy. They are at fault if it then selects nothing. */
+/**
+ * Lists the kustomizations that add labels to a NetworkPolicy's selectors. They get the diagnostic if the policy then
+ * selects nothing.
+ */
 const listSelectorChanges = (object: KubernetesObject): KubernetesObject[] =>
   object.kind === 'NetworkPolicy' ? listSelectorAdditions(object).flatMap(({ source }) => source?.object ?? []) : []
 
-/** Whether a cluster has the objects that are disabled: all, none, or those with this `optional`. */
+/**
+ * Selects the disabled resources to include in a cluster: all, none, or the resources whose `optional` is this path.
+ */
 type Enabled = boolean | string
 
-/** Whether a gap says which namespaces it concerns. */
-const hasPlace = ({ scope }: Gap): boolean => scope.namespaces.type !== 'target'
+/** Checks whether a gap's namespaces are known. */
+const hasKnownNamespaces = ({ scope }: Gap): boolean => scope.namespaces.type !== 'target'
 
-/** `isWide` leaves out the gaps without a place. One remote resource anywhere would otherwise hide everything that is missing. */
+/**
+ * `isWide` omits gaps with unknown namespaces. Otherwise one remote resource anywhere would suppress all diagnostics
+ * about missing objects.
+ */
 type ReadCluster = (targets: readonly Target[], enabled?: Enabled, isWide?: boolean) => Cluster
 
 /**
- * Reads the cluster of some targets. Equal requests get the same cluster, so that rules share what they have
- * computed for it.
+ * Creates a cached function that builds the cluster for a list of targets. Equal arguments return the same instance, so
+ * rules share their memoized results.
  */
 function createClusterCache(snapshot: Snapshot, built: readonly Target[], layout: Reuse): ReadCluster {
   const numbers = new Map(built.map((target, i) => [target, i]))
@@ -99,7 +126,7 @@ function createClusterCache(snapshot: Snapshot, built: readonly Target[], layout
   const clusters = new Map<string, Cluster>()
   return (targets, enabled = true, isWide = false) => {
     const allGaps = targets.flatMap(target => target.gaps)
-    const gaps = isWide ? allGaps.filter(hasPlace) : allGaps
+    const gaps = isWide ? allGaps.filter(hasKnownNamespaces) : allGaps
     const key = JSON.stringify([targets.map(numberOf), enabled, gaps.length])
     const read = () => {
       const objects = listObjects(targets, enabled)
@@ -128,9 +155,9 @@ interface TargetClusters {
 }
 
 /**
- * For a target, finds the clusters in which its objects are checked: the target alone, together with the others
- * that can share its cluster (its siblings), and together with the charts as well. Rules that report something as
- * missing need the wider ones.
+ * Creates a function that returns the clusters in which a target's objects are checked: the target alone, with its
+ * siblings (targets that can share its cluster), and with the charts as well. Rules that report missing objects need
+ * the wider clusters.
  */
 function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClusters {
   const { built, charts, grouped } = runSync(snapshot.targets())
@@ -146,7 +173,7 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
     return { siblings, shared: once(() => readCluster(siblings)), plain: once(() => readCluster(plain)) }
   })
   function* listWidest(target: Target, siblings: readonly Target[], releaseOptions: ReleaseOptions) {
-    // An entry point has its charts. What none reaches can still be applied to any of their clusters.
+    // An entry point already includes its charts. Any other target may be applied to the cluster of any entry point.
     if (entryPoints.includes(target)) return siblings
     if (entryPoints.length > 0) return [...entryPoints, ...siblings]
     if (isChart(target)) return [...built, target]
@@ -169,8 +196,8 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
 }
 
 /**
- * For a document, finds what is really applied: one object for each overlay, entry point or chart release that builds
- * it. A plain file is also applied as it is written.
+ * Creates a function that returns a document's objects as they are applied: once per overlay, entry point or chart
+ * release that builds the document. The objects of a plain file are also returned as written.
  */
 function createBuiltObjectFinder(snapshot: Snapshot) {
   const { built } = runSync(snapshot.targets())
@@ -208,15 +235,17 @@ function createBuiltObjectFinder(snapshot: Snapshot) {
   }
 }
 
-/** A patch is not at fault for what it would do to an object that its kustomization does not include. */
+/**
+ * Finds the target's resources that a document contributes to. A disabled resource only counts for its own document, so
+ * a patch gets no diagnostics for objects that its kustomization does not include.
+ */
 const findResources = (target: Target, document: YamlDocument): Resource[] =>
   (resourcesByDocument(target).get(document) ?? [])
     .map(({ resource }) => resource)
     .filter(({ object, optional }) => optional === undefined || object.outer === document)
 
 /**
- * Joins an object with the clusters to check it in. If its kustomization leaves it out, they are clusters that include
- * it.
+ * Pairs an object with the clusters to check it in. A disabled object is checked in a cluster in which it is enabled.
  */
 function toBuiltObject(
   { object, optional }: Pick<Resource, 'object' | 'optional'>,
@@ -224,7 +253,8 @@ function toBuiltObject(
   clusters: TargetClusters,
   releaseOptions: ReleaseOptions,
 ): BuiltObject {
-  // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
+  // A kustomization's disabled parts usually belong together, so enable them all. In an entry point, enable only this
+  // object's part.
   const enabled = optional !== undefined && (source !== 'entry point' || optional)
   return {
     object,
@@ -235,7 +265,10 @@ function toBuiltObject(
   }
 }
 
-/** An object is only checked in the first release of its chart that has it. */
+/**
+ * Removes duplicates across a chart's releases, so that each object is only checked in the first release that renders
+ * it.
+ */
 function keepFirstRelease(builds: readonly BuiltObject[]): BuiltObject[] {
   const byName = groupBy(builds, ({ object }) => JSON.stringify([object.kind, readObjectName(object)]))
   return [...byName.values()].flatMap(same => same.filter(({ release }) => release === same[0]?.release))

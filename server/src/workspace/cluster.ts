@@ -18,13 +18,13 @@ import { applyToNamespace, dependsOnTargetNamespace } from '../objects/applied-t
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SupportedObject } from './supported-objects.ts'
 
-/** Objects that are in one cluster. Rules and evaluators get nothing else. */
+/** The objects in one cluster. Rules and evaluators see no other objects. */
 export interface Cluster {
   /** The objects that an analyzer supports. */
   policies: readonly SupportedObject[]
-  /** What policies are about: workloads, Namespaces, Services and others. */
+  /** The objects that policies refer to: workloads, Namespaces, Services and others. */
   manifests: ManifestCluster
-  /** An answer needs an object to point to, also in a cluster that has no policy of the kind that is asked. */
+  /** A fallback location for an answer, if the cluster has no policy of the queried kind. */
   anyPolicy: KubernetesObject | undefined
   /** The policies of one analyzer, with the manifests. */
   deployed(analyzer: Analyzer): DeployedObjects
@@ -34,7 +34,7 @@ export interface Cluster {
   memo<T>(work: (cluster: Cluster) => T): T
 }
 
-/** Everything that is derived from the objects is computed on first use, and kept as long as the cluster. */
+/** Creates a cluster. All derived data is computed lazily and cached on the cluster. */
 export function createCluster(
   policies: readonly SupportedObject[],
   manifests: ManifestCluster,
@@ -46,8 +46,8 @@ export function createCluster(
     manifests,
     anyPolicy,
     deployed: memoize(analyzer => createAnalyzerView(cluster, analyzer)),
-    // A file of requests can name any number of namespaces, and each needs a copy of the cluster. So only as many copies
-    // are kept as have `builtObjects` objects together.
+    // A request file can name any number of namespaces, and each needs a copy of the cluster. So the cache is limited
+    // to `builtObjects` objects in total.
     appliedTo: memoizeLast(
       namespace =>
         createCluster(
@@ -63,13 +63,16 @@ export function createCluster(
   return cluster
 }
 
-/** Puts an object into a namespace. The copy is kept, because the clusters of a repository have most objects in common. */
+/**
+ * Creates a function that copies an object into a namespace. Copies are cached, because a repository's clusters share
+ * most objects.
+ */
 const createObjectPlacer = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
   dependsOnTargetNamespace(object) ? memoizeLast(name => applyToNamespace(object, name)) : () => object
 
 const createManifestPlacer = (manifests: ManifestCluster) => memoizeLast(manifests.appliedTo)
 
-/** The object as it is in `Cluster.appliedTo`. */
+/** Returns the same copy of an object that `Cluster.appliedTo` uses. */
 export const placeInNamespace = (object: KubernetesObject, namespace: string | undefined): KubernetesObject =>
   namespace === undefined ? object : object.memo(createObjectPlacer)(namespace)
 
@@ -87,21 +90,23 @@ function createAnalyzerView({ policies, manifests }: Cluster, analyzer: Analyzer
 const findPartitionName = ({ object, analyzer: { relations } }: SupportedObject): string =>
   relations ? object.memo(relations.partitionKey) : ''
 
-/** What an object contributes to the manifests of a cluster. */
+/** Returns the workloads, Services and other data that an object contributes to a cluster's manifests. */
 export const getClusterPart = (object: KubernetesObject): ClusterPart => object.memo(readPart)
 
 const readPart = (object: KubernetesObject): ClusterPart => clusterPartOfObjects([object])
 
-/** Reads objects into clusters. What is read from an object is kept with it. */
+/** Builds clusters from objects. Data read from an object is cached on that object. */
 export interface ClusterReader {
   policyOf(object: KubernetesObject): SupportedObject | undefined
-  /** The last cluster with this key is kept if its objects are the same, and its manifests if only policies differ. */
+  /**
+   * Reuses the last cluster with this key if the objects are unchanged, or just its manifests if only policies changed.
+   */
   read(objects: readonly KubernetesObject[], key: string, reuse: Reuse, gaps?: readonly Gap[]): Cluster
 }
 
 /**
- * Splits objects into policies and the manifests that they are about. If neither changed in an edit, the previous
- * cluster is returned, with everything that was computed for it.
+ * Creates a reader that splits objects into policies and the manifests that they refer to. If an edit changed neither,
+ * the reader returns the previous cluster with all its caches.
  */
 export function createClusterReader(settings: DetectionSettings): ClusterReader {
   const policyOf = memoizeByObject((object: KubernetesObject) => {

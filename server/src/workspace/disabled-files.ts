@@ -1,4 +1,4 @@
-/** Finds the files that no cluster gets. */
+/** Finds the files that are not applied to any cluster. */
 import { runSync } from '../base/task.ts'
 import { resolvePath } from './kustomize/kustomization.ts'
 import type { Project } from './project.ts'
@@ -6,8 +6,9 @@ import type { Snapshot } from './snapshot.ts'
 import { isEnabled, type Target } from './target.ts'
 
 /**
- * For `snapshot.memo`. Returns whether a file is disabled: a kustomization leaves it out or names it only in a comment, or
- * it belongs to an unused component or application, and no other target applies it.
+ * Creates a predicate for disabled files, for use with `snapshot.memo`. A file is disabled if no target applies it,
+ * because a kustomization omits it or names it only in a comment, or because it belongs to an unused component or
+ * application.
  */
 export function createDisabledTest(snapshot: Snapshot): (uri: string) => boolean {
   const project = snapshot.project()
@@ -20,7 +21,10 @@ export function createDisabledTest(snapshot: Snapshot): (uri: string) => boolean
   }
 }
 
-/** A target also reads its optional parts, to say what they would change. */
+/**
+ * Lists the files that a target really applies. `files` also contains its optional parts, which are only read to report
+ * their effect.
+ */
 function listUsedFiles({ files, resources }: Target, project: Project): string[] {
   const listPaths = (isOptional: boolean) =>
     resources.flatMap(({ object, optional }) =>

@@ -1,6 +1,6 @@
 /**
- * The files that `whichrule download` has got. They are not among the files of a snapshot, so they are never checked or
- * edited, and only become part of a target that names their source.
+ * Gives access to the files fetched by `whichrule download`. They are not in a snapshot's file list, so they are never
+ * checked or edited. They only become part of targets that reference their source.
  */
 
 import type { FindDownload, RemoteSource } from '../api/download.ts'
@@ -13,9 +13,12 @@ import { fileOfText, type SourceFile } from './source-file.ts'
 export interface Downloads {
   /** The path of the folder with the files of a source; undefined if it was not downloaded. */
   folderOf(source: RemoteSource | undefined): string | undefined
-  /** Only knows the files of the sources that were asked for. */
+  /** Only finds files of sources that were already passed to `folderOf`. */
   fileAt(path: string): SourceFile | undefined
-  /** The files at any depth; undefined if the folder is not that of a download, or in a downloaded repository. */
+  /**
+   * Lists files recursively. Returns undefined unless the folder is the root of a download, or is inside a downloaded
+   * repository.
+   */
   filesIn(folder: string): readonly SourceFile[] | undefined
   /** The files and folders directly in a folder of a downloaded repository. */
   list(folder: string): readonly string[] | undefined
@@ -27,15 +30,21 @@ export interface Downloads {
 
 const findNothing: FindDownload = () => undefined
 
-/** All snapshots with the same function share the files, and so everything that is parsed from them. */
+/**
+ * Returns the downloads for a lookup function. Snapshots with the same function share the files and their parse
+ * results.
+ */
 export const getDownloads = (findDownload: FindDownload = findNothing): Downloads => openDownloads(findDownload)
 
-/** The same for sources that share an entry of the cache. */
+/** Returns the cache key of a remote source. */
 export function keyOfSource(source: RemoteSource): string {
   if (source.type === 'chart') return JSON.stringify([source.repository, source.name, source.version])
   return JSON.stringify(source.type === 'git' ? [source.url, source.revision] : [source.url])
 }
 
+/**
+ * Creates a lazy view of the download cache. A source is indexed on first use, and each file is read on first access.
+ */
 const openDownloads = memoizeByObject((findDownload: FindDownload): Downloads => {
   const foldersBySource = new Map<string, string | undefined>()
   const filesByFolder = new Map<string, readonly SourceFile[]>()
@@ -83,13 +92,18 @@ const openDownloads = memoizeByObject((findDownload: FindDownload): Downloads =>
   }
 })
 
-/** The command line uses paths as URIs, and does not encode them. */
+/**
+ * Appends a path to a folder URI. Only real URLs are percent-encoded, because the command line uses plain paths as
+ * URIs.
+ */
 function uriBelow(folder: string, path: string): string {
   const isUrl = /^[a-z][\w+.-]+:/i.test(folder)
   return `${folder.replace(/\/$/, '')}/${isUrl ? path.split('/').map(encodeURIComponent).join('/') : path}`
 }
 
-/** The files of a chart have no objects before they are rendered. */
+/**
+ * Creates a downloaded file that is read lazily. Chart files expose no objects, because they must be rendered first.
+ */
 function downloadedFile(
   uri: string,
   content: () => Uint8Array,

@@ -15,7 +15,7 @@ export interface FeatureOptions
   deployed?: OpenTarget | undefined
 }
 
-/** The context that a kind gets. Other objects are read when it asks for them. */
+/** Creates the context that an analyzer receives. Other objects are read lazily. */
 export const createCheckContext = (
   { snapshot, deployed, ...options }: FeatureOptions,
   analyzer?: Analyzer,

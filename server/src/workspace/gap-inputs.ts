@@ -1,4 +1,4 @@
-/** Compares what decides the content of a gap, such as the version and the values of a chart that is not at hand. */
+/** Compares the inputs of a gap (a source that could not be read), such as the version and values of a remote chart. */
 
 import { groupBy } from '../base/group-by.ts'
 import type { Gap, GapInput } from '../cluster/gap.ts'
@@ -12,8 +12,8 @@ import { hasSameValue } from '../yaml/same-content.ts'
 import type { Node } from '../yaml/tree.ts'
 
 /**
- * The name of the only input whose old and new text a diff prints. Of the others it only prints the keys, because values can
- * be secret.
+ * The only input whose old and new text a diff prints. For other inputs it prints only the keys, because values can be
+ * secret.
  */
 export const VERSION = 'version'
 
@@ -31,7 +31,7 @@ export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
   })
 }
 
-/** Everything in a gap that a cached result can differ in, for comparing by identity. */
+/** Flattens a gap into a list of cache dependencies that can be compared by identity. */
 export const identityOfGap = ({ reason, cause, scope, inputs = [] }: Gap): unknown[] => [
   JSON.stringify([reason, cause, scope]),
   ...inputs.flatMap(input => Object.values(input).flat()),
@@ -79,13 +79,17 @@ function leavesOfInput(input: GapInput): Leaf[] {
   return problems.length > 0 ? [{ path: input.name || 'values', value: input.yaml }] : listLeaves(input.name, root)
 }
 
-/** The scalars and lists of a tree with their paths. Aliases and merge keys are resolved; the parser has cut excessive aliases. */
+/**
+ * Flattens a tree into its scalars and lists, with their paths. Aliases and merge keys are resolved, which is safe
+ * because the parser limits aliases.
+ */
 function listLeaves(name: string, root: Node | undefined): Leaf[] {
   const nodes = root ? [{ path: name, node: root }] : []
   const leaves: Leaf[] = []
   for (const { path, node } of nodes) {
     const value = deref(node) ?? node
-    // An empty map can mean something, as in "podSelector: {}". No values at all are the same as an empty map of them.
+    // Keep an empty map as a leaf, because it can be meaningful, as in "podSelector: {}". At the root it just means no
+    // values.
     const isEmptyMap = value.type === 'mapping' && value.entries.length === 0 && path !== ''
     if (value.type !== 'mapping' || isEmptyMap) leaves.push({ path, value })
     else

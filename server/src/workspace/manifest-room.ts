@@ -2,10 +2,16 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { parsedLength } from '../yaml/stream.ts'
 import { mayBeManifest } from './supported-objects.ts'
 
-/** Limits the total size of the manifests that are found in folders. Returns whether there is room for another text. */
-export function createManifestRoom(): (uri: string, text: string) => boolean {
+/**
+ * Limits the total size of the manifests discovered in folders. The returned function adds a file, or returns false if
+ * the file does not fit.
+ */
+export function createManifestSizeLimiter(): (uri: string, text: string) => boolean {
   const sizes = new Map<string, number>()
-  /** The texts that count with their whole length so far. Measuring what is parsed of them is only worth it near the limit. */
+  /**
+   * The files that are still counted at their full length. Their parsed length is only measured once the limit is
+   * exceeded.
+   */
   const unmeasured = new Map<string, string>()
   let sum = 0
   const setSize = (uri: string, size: number) => {

@@ -8,8 +8,9 @@ import type { SourceFile } from './source-file.ts'
 import { isEntryPoint } from './target.ts'
 
 /**
- * For `snapshot.memo`. A file is an older numbered copy if another file has the same path with a higher version, and an object
- * with the same kind and name. A file that Flux or Argo CD applies is never one.
+ * Creates a predicate for older numbered copies, for use with `snapshot.memo`. A file is such a copy if another file
+ * has the same path with a higher version, and an object with the same kind and name. Files that Flux or Argo CD
+ * applies are exempt.
  */
 export function createOlderCopyTest({ files, nameOf, targets }: Snapshot): (uri: string) => boolean {
   const versioned = [...files.values()].flatMap(file => {

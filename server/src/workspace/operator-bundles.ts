@@ -1,4 +1,4 @@
-/** A ClusterServiceVersion of OLM is not evaluated, but the cluster makes roles and bindings from it. */
+/** Recognizes OLM ClusterServiceVersions. They are not evaluated, but OLM creates roles and bindings from them. */
 
 import type { KubernetesObject } from '../objects/object.ts'
 import { readSpec, structAt } from './gitops/kinds.ts'
@@ -6,7 +6,10 @@ import { readSpec, structAt } from './gitops/kinds.ts'
 export const isClusterServiceVersion = ({ kind, apiVersion }: KubernetesObject): boolean =>
   kind === 'ClusterServiceVersion' && apiVersion?.startsWith('operators.coreos.com/') === true
 
-/** The accounts to which it grants permissions; none for other objects. */
+/**
+ * Lists the service accounts that a ClusterServiceVersion grants permissions to. Returns an empty list for other
+ * objects.
+ */
 export function accountsOfOperator(object: KubernetesObject): string[] {
   if (!isClusterServiceVersion(object)) return []
   const install = structAt(readSpec(object), 'install', 'spec')

@@ -4,8 +4,8 @@ import { formatMinor, type Minor, NEWEST, parseVersionRange, type VersionRange }
 import type { KubernetesObject } from '../objects/object.ts'
 
 /**
- * The versions to check: those that the user has set, or else the version that the files tell for the object, or else the
- * newest. Callers have already rejected a text that is not a supported version.
+ * Resolves the Kubernetes versions to check. The precedence is the user's setting, the version of the object's cluster,
+ * and the newest version. Callers have already rejected unsupported version strings.
  */
 export function resolveVersionRange(
   text: string | undefined,
@@ -18,7 +18,7 @@ export function resolveVersionRange(
 export const listMinors = ({ from, to }: VersionRange): Minor[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i)
 
-/** [33, 34, 36] to "1.33-1.34, 1.36". */
+/** Formats [33, 34, 36] as "1.33-1.34, 1.36". */
 export function formatMinors(minors: readonly Minor[]): string {
   const runs: [Minor, Minor][] = []
   for (const minor of minors) {
@@ -34,7 +34,10 @@ export function formatMinors(minors: readonly Minor[]): string {
 /** The settings of one kube-apiserver, with every default filled in. */
 export type ServerSettings = Pick<CheckContext, 'version' | 'gates' | 'bucketPermission'>
 
-/** For a range of versions, the server has the newest one. Without a setting, it has that of the object's cluster. */
+/**
+ * Resolves the kube-apiserver settings. Uses the newest version of a range, and falls back to the version of the
+ * object's cluster.
+ */
 export const resolveServerSettings = (
   options: Pick<CheckOptions, 'kubernetesVersion' | 'featureGates' | 'bucketPermission'>,
   object?: KubernetesObject,

@@ -2,7 +2,7 @@ import { runSync } from '../base/task.ts'
 import type { Project } from './project.ts'
 import { findCompatibleSets } from './target-selection/conflicts.ts'
 
-/** The plain files of a folder are applied together, unless they repeat objects. */
+/** Groups a folder's plain files into one target, or into one target per file if any of them conflict. */
 export function groupPlainFiles(folder: string, paths: readonly string[], { resourcesAt, fileAt }: Project) {
   const files = paths.filter(path => resourcesAt(path).length > 0 || fileAt(path)?.unreadReason !== undefined)
   const alone = files.map(path => ({ path, files: [path], resources: resourcesAt(path) }))

@@ -28,37 +28,39 @@ import {
 import { type Resource, toResource } from './kustomize/resource.ts'
 import type { SourceFile } from './source-file.ts'
 
-/** The files and kustomizations, by their paths. */
+/** An index of the files, kustomizations and charts by path, with the role of each file. */
 export interface Project {
-  /** The kustomizations that are deployed. */
+  /** The top-level kustomizations, or the configured kustomizations if there are any. */
   overlays: readonly Kustomization[]
   charts: Charts
   /** The files that belong to no kustomization and no chart. */
   plainFiles: readonly string[]
   files: readonly SourceFile[]
-  /** The files that can contain an entry point of Flux or Argo CD. */
+  /** Returns the files that may contain a Flux or Argo CD entry point. */
   entryFiles(): readonly string[]
-  /** A document as this project reads it. */
+  /** Returns the document unchanged, except in a literal project (see `toLiteralProject`). */
   read(document: YamlDocument): YamlDocument
   kustomizationAt(folder: string): Kustomization | undefined
-  /** It also finds the downloaded files that a target has asked for. */
+  /** Looks up a file, including downloaded files that a target has already requested. */
   fileAt(path: string): SourceFile | undefined
-  /** undefined if the source was not downloaded. */
+  /** Returns undefined if the source was not downloaded. */
   downloadedFiles(source: RemoteSource | undefined): readonly SourceFile[] | undefined
   downloads: Pick<Downloads, 'folderOf' | 'list'>
   documentsAt(path: string): readonly SourceDocument[]
   resourcesAt(path: string): readonly Resource[]
-  /** What is meant for a kustomization, although none takes it in: the files next to it, and what its comments name. */
+  /**
+   * Returns a kustomization's disabled inputs: paths in its folder or in its comments that no kustomization includes.
+   */
   optionalFor(kustomization: Kustomization): readonly string[]
-  /** Everything that the build of a kustomization reads. A file that is missing is its path. */
+  /** Returns all inputs of a kustomization's build. A missing file is represented by its path. */
   filesFor(kustomization: Kustomization): readonly (SourceFile | Kustomization | string)[]
   has(path: string): boolean
   isPlain(path: string): boolean
-  /** It is next to a kustomization, and none takes it in or names it in a comment. */
+  /** Checks whether a file is next to a kustomization, but no kustomization includes it or names it in a comment. */
   isLeftOut(path: string): boolean
   isTaken(path: string): boolean
   isPatch(path: string): boolean
-  /** A test of Chainsaw compares objects with it. */
+  /** Checks whether a Chainsaw test uses the file as an assertion or patch. */
   isAssertion(path: string): boolean
 }
 
@@ -78,7 +80,10 @@ const asResource = (object: KubernetesObject): Resource[] =>
     ? [toResource(deployerKindOf(object) ? literalObject(object) : object)]
     : []
 
-/** Does the slow part of `readProject` with pauses: the search in the text of each new file. */
+/**
+ * Warms the caches for the slow part of `readProject`, the text search in each new file. Yields regularly to keep the
+ * editor responsive.
+ */
 export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
   let count = 0
   for (const file of files) {
@@ -89,8 +94,8 @@ export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
 }
 
 /**
- * Sorts the files into kustomizations, charts and plain files. `chosen` are the folders of the overlays. By default,
- * these are the kustomizations that no other one includes.
+ * Classifies files as kustomizations, charts and plain files. `chosen` lists the folders of the configured overlays. By
+ * default, the overlays are the kustomizations that no other kustomization includes.
  */
 export function readProject(
   sourceFiles: readonly SourceFile[],
@@ -134,7 +139,7 @@ export function readProject(
   }
 }
 
-/** The kustomizations, and the paths that they name. */
+/** The kustomizations, and the paths that they reference. */
 interface KustomizationIndex {
   kustomizations: readonly Kustomization[]
   byFolder: ReadonlyMap<string, Kustomization>
@@ -145,8 +150,8 @@ interface KustomizationIndex {
 }
 
 /**
- * Indexes the kustomizations by folder, and records what they include. If a folder has several kustomizations, the
- * first one counts.
+ * Indexes the kustomizations by folder, and records the paths that they include. If a folder has several
+ * kustomizations, the first wins.
  */
 function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
   const reversed = files.flatMap(readKustomizationFile).toReversed()
@@ -162,8 +167,8 @@ function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
 }
 
 /**
- * Decides for each file whether it is applied alone. A file that nothing includes is a plain file. But next to a
- * kustomization, or in one of its comments, it is disabled.
+ * Classifies each file by how it is applied. A file that nothing includes is a plain file, unless it is next to a
+ * kustomization or named in a kustomization's comment. In that case it is disabled.
  */
 function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex, charts: Charts) {
   const { byFolder, included, patches, commented } = index
@@ -192,8 +197,8 @@ function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex
 }
 
 /**
- * The files that the build of an overlay reads. The overlay can be one that Flux or Argo CD has edited or generated, so
- * it replaces the one in its folder.
+ * Lists the inputs of an overlay's build, recursively. `overlay` takes precedence over the kustomization file in its
+ * folder, because Flux or Argo CD may have edited or generated it.
  */
 function listBuildInputs(
   overlay: Kustomization,
@@ -236,7 +241,10 @@ const literalKustomization = memoizeByObject((written: Kustomization) => {
   return object === written.object ? written : toKustomization(object)
 })
 
-/** The files as Flux and Argo CD read them: "${port}" and "{{path}}" are plain text there, and not unknown values. */
+/**
+ * Returns a view of the project as Flux and Argo CD read it: "${port}" and "{{path}}" are literal text instead of
+ * unknown values.
+ */
 export const toLiteralProject = (project: Project): Project => ({
   ...project,
   read: literalDocument,
@@ -247,7 +255,10 @@ export const toLiteralProject = (project: Project): Project => ({
   },
 })
 
-/** The kustomizations that no other one includes. Of those that only include each other, the first one is taken. */
+/**
+ * Finds the kustomizations that no other kustomization includes. In an include cycle, the first member counts as the
+ * root.
+ */
 function findOverlays({ kustomizations, byFolder, included, commented }: KustomizationIndex): Kustomization[] {
   const roots = kustomizations.filter(({ folder }) => !included.has(folder) && !commented.has(folder))
   const reached = new Set<Kustomization>()

@@ -29,10 +29,16 @@ import { findStoredCluster, type SourceFile } from './source-file.ts'
 import { admittedPolicies } from './target-selection/admitted.ts'
 import { openTarget, targetWithNames } from './target-selection/open-target.ts'
 
-/** What a request can refer to. The files are only read if it names one of them, a user, or a resource that is not built in. */
+/**
+ * Returns the lookups that the request parser uses. They are lazy, so files are only read if a request names a file, a
+ * user or a custom resource.
+ */
 export const getRequestFiles = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
 
-/** The same with the custom resources of the chart that is asked. An editor does not parse the templates of all others. */
+/**
+ * Like `getRequestFiles`, but also resolves the custom resources of the open chart. The editor does not parse the
+ * templates of other charts.
+ */
 export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions): RequestFiles {
   const files = getRequestFiles(snapshot)
   if (options.openFile === undefined || snapshot.project().charts.folders.size === 0) return files
@@ -45,8 +51,8 @@ export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions)
 }
 
 /**
- * What the parser of requests can look up in the files: the manifest of "kubectl apply -f", custom resources, pods,
- * Services and accounts.
+ * Creates the lookups for the request parser: the manifest of "kubectl apply -f", custom resources, pods, Services and
+ * service accounts.
  */
 function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot
@@ -70,7 +76,8 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
         policies.flatMap(policy =>
           locateErrorCauses(policy, error, resolveVersionRange(kubernetesVersion, policy.object).to),
         )
-      // Only a built object has the values of patches and charts, but the chosen targets can lack it.
+      // Prefer built objects, which have the values from patches and charts. Fall back to the files, because the
+      // selected targets may lack the object.
       const deployedCauses = causesIn(clusterIn(undefined))
       return deployedCauses.length > 0 ? deployedCauses : causesIn(written())
     },
@@ -100,8 +107,8 @@ const selectsWorkload = ({ namespace, selector }: Service, workload: Workload): 
   [...selector].every(([key, value]) => workload.labels.get(key) === value)
 
 /**
- * The Services of a cluster and a test for connections. The parser needs them to guess the ends that an error such as
- * "dial tcp" leaves open.
+ * Returns a cluster's Services and a check for denied connections. The parser uses them to infer the ends that an error
+ * such as "dial tcp" does not name.
  */
 function describeNetwork(cluster: Cluster): FileNetwork {
   const { manifests } = cluster
@@ -137,7 +144,10 @@ function objectsAt<T extends { uri: string }>(
     : matchingFiles.flatMap(file => read(file).flatMap(object => toFileObject(object) ?? []))
 }
 
-/** A custom resource that the files define, or else one that roles name in only one group. */
+/**
+ * Creates a function that resolves a custom resource name through the CRDs in the files. It falls back to resources
+ * that roles list under exactly one API group.
+ */
 function createResourceFinder(
   objects: () => readonly KubernetesObject[],
   definitions: () => readonly Definition[],
@@ -171,7 +181,10 @@ function listNamedResources(object: KubernetesObject): { group: string; resource
   )
 }
 
-/** "rules/web.yaml" and "./rules/web.yaml" match the end of the file's URI, and "rules" and "rules/" that of its folder. */
+/**
+ * Checks whether a path typed by the user matches a file: "rules/web.yaml" and "./rules/web.yaml" match the end of its
+ * URI, and "rules" and "rules/" match the end of its folder.
+ */
 function endsWithPath(uri: string, path: string): boolean {
   const filePath = decoded(uri).replaceAll('\\', '/')
   const folder = filePath.slice(0, Math.max(filePath.lastIndexOf('/'), 0))
@@ -189,8 +202,8 @@ function decoded(uri: string): string {
 }
 
 /**
- * An object as "kubectl apply -f" would send it. Returns undefined for objects that the API server rejects, and for
- * embedded texts.
+ * Converts an object to the form that "kubectl apply -f" would send. Returns undefined if it lacks an apiVersion or
+ * kind, or is embedded in a string.
  */
 function toFileObject(object: KubernetesObject): FileObject | undefined {
   const { apiVersion, kind, root, path, outerPath } = object

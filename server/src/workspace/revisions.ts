@@ -1,4 +1,7 @@
-/** Counts the changes that lead to a snapshot, so that a comment or other formatting makes an editor check nothing else again. */
+/**
+ * Tracks how a snapshot changed, so that the editor does not recheck other files after an edit to comments or
+ * formatting.
+ */
 
 import { isGoFile } from '../base/file-names.ts'
 import { memoizeByObject } from '../base/memoize.ts'
@@ -15,9 +18,12 @@ import { listDocumentObjects, type SourceFile } from './source-file.ts'
 import { serializeDefinitions } from './target-selection/conflicts.ts'
 
 export interface Revisions {
-  /** The number of changes of values. Comments and formatting do not count. */
+  /** A counter that increases when a value changes. Comments and formatting do not count. */
   latest: number
-  /** The same object as long as no object is added, removed or renamed, and no kustomization or patch changes. */
+  /**
+   * A cache token, compared by identity. It is replaced when an object is added, removed or renamed, or a kustomization
+   * or patch changes.
+   */
   structure: object
 }
 
@@ -28,13 +34,13 @@ export interface FileChange {
   after: SourceFile | undefined
 }
 
-/** The revisions after one file has changed. `project` is that before the change. */
+/** Returns the revisions after a change to one file. `project` is the project before the change. */
 export function updateRevisions(old: Revisions, change: FileChange, project: () => Project): Revisions {
   const latest = old.latest + 1
   const { before, after } = change
   if (!before || !after) return { latest, structure: {} }
   if (isGoFile(after.path)) return { ...old, latest }
-  // The code of a template is not in its tree, and a chart can print any of its files.
+  // Every edit in a chart counts, because template code is not in the YAML tree and a chart can print any of its files.
   if (project().charts.isOfChart(after.path)) return { latest, structure: isChartFile(after.path) ? {} : old.structure }
   const { removed, added } = findChangedDocuments(before.documents(), after.documents())
   const isPatch = project().isPatch(after.path)
@@ -50,7 +56,7 @@ const getText = ({ document }: SourceDocument): string => document.document.text
 const haveSameValues = (a: SourceDocument, b: SourceDocument | undefined): boolean =>
   b !== undefined && hasSameContent(a.document.document, b.document.document)
 
-/** The part of a document that decides which targets there are, and which of them can share a cluster. */
+/** Serializes the parts of a document that determine which targets exist and which targets can share a cluster. */
 const describeStructure = memoizeByObject((source: SourceDocument): string =>
   isKustomization(source.uri) || mayHaveDeployer(getText(source))
     ? getText(source)
@@ -66,7 +72,7 @@ const describeStructure = memoizeByObject((source: SourceDocument): string =>
       ),
 )
 
-/** The changed documents between the unchanged ones at the start and the end. */
+/** Returns the changed documents, by trimming the common prefix and suffix of both lists. */
 function findChangedDocuments(before: readonly SourceDocument[], after: readonly SourceDocument[]) {
   const shorter = Math.min(before.length, after.length)
   let head = 0

@@ -1,7 +1,10 @@
 import { createKubernetesObject } from '../objects/object.ts'
 import { objectsByAnalyzer, type SupportedObject } from './supported-objects.ts'
 
-/** An audit policy gets the version of the kube-apiserver that names its file, which only reads the first document. */
+/**
+ * Tags an audit policy with the version of the kube-apiserver that references its file. This only applies to the first
+ * document, because kube-apiserver ignores the rest.
+ */
 export function withServerVersion(
   policy: SupportedObject,
   listPolicies: () => readonly SupportedObject[],

@@ -18,31 +18,34 @@ import { createFirstRevisions, type Revisions, updateRevisions } from './revisio
 import { isSameFile, type SourceFile } from './source-file.ts'
 import { createTargetNamer, findTargets, type TargetSettings, type Targets } from './targets.ts'
 
-/** The files at one moment. It is immutable, and the only way to get the objects of several files. */
+/** An immutable view of all files at one moment. All cross-file lookups go through it. */
 export interface Snapshot {
   /** By URI. */
   files: ReadonlyMap<string, SourceFile>
-  /** The snapshot with other files; undefined removes one. It shares everything that they do not affect. */
+  /** Returns a snapshot with these files replaced, or removed if undefined. Unaffected results are reused. */
   withFiles(changed: Iterable<readonly [uri: string, file: SourceFile | undefined]>): Snapshot
-  /** The same files with these targets in place of the search, or with the search. It shares what it builds with later snapshots. */
+  /**
+   * Returns a snapshot that uses these targets instead of discovery, or discovery if undefined. Its builds are cached
+   * across edits.
+   */
   withDefinitions(definitions: readonly TargetDefinition[] | undefined): Snapshot
-  /** The same files with another state of the cache. All targets are built again. */
+  /** Returns a snapshot that uses another state of the download cache. All targets are rebuilt. */
   withDownloads(findDownload: FindDownload | undefined): Snapshot
   settings: SnapshotSettings
-  /** What is applied. Problems and answers are about these. */
+  /** Finds and builds the targets. Diagnostics and answers are based on them. */
   targets(): Task<Targets>
   /**
-   * All objects with the names in their files, for features that edit or navigate text, and for files that are not
-   * applied to a cluster. They have the namespace and the labels on which all overlays agree.
+   * Returns all objects under the names written in their files. Used for editing and navigation, and for files that are
+   * not applied to a cluster. Each object gets the namespace and labels on which all overlays agree.
    */
   written(): Cluster
   writtenObjects(): readonly KubernetesObject[]
   writtenObjectsIn(file: SourceFile): readonly KubernetesObject[]
   findKustomizeUse: FindKustomizeUse
   project(): Project
-  /** The name of a target, or of a part of one, by its path. */
+  /** Returns the display name for the path of a target or optional part. */
   nameOf(path: string): string
-  /** undefined if the file does not have this document (any more). */
+  /** Returns undefined if the current version of the file does not contain the document. */
   sourceDocument(uri: string, document: YamlDocument): SourceDocument | undefined
   revisions: Revisions
   reader: ClusterReader
@@ -52,21 +55,21 @@ export interface Snapshot {
 
 export interface SnapshotSettings extends DetectionSettings, TargetSettings {
   findDownload?: FindDownload | undefined
-  /** The path of the folder that names are relative to. Default: the one that all files share. */
+  /** The folder that display names are relative to. Defaults to the common ancestor of all files. */
   root?: string
   /**
-   * What the user has given: one file, options that define targets, or folders. The first two select what is asked. Default:
-   * one file if the snapshot has only one.
+   * The kind of input that the user passed: one file, options that define targets, or folders. A file or options also
+   * select the target to query. Defaults to one file if the snapshot has exactly one.
    */
   input?: { file: string } | 'options' | 'folders' | undefined
 }
 
-/** What all snapshots share that follow from one another. */
+/** The settings and caches shared by a snapshot and all snapshots derived from it. */
 interface Lineage {
   settings: SnapshotSettings
   reader: ClusterReader
   reuse: Reuse
-  /** The results that are kept for other definitions of targets, which are given as JSON. */
+  /** Returns the separate cache for a list of target definitions, serialized as JSON. */
   reuseFor(definitions: string): Reuse
 }
 
@@ -86,8 +89,8 @@ const sourcesByDocument = memoizeByObject(
 )
 
 /**
- * Makes the immutable view of a set of files. Nothing is read or built before it is asked for. `lineage` is shared with
- * the snapshots of earlier edits, so that unchanged results are reused.
+ * Creates a snapshot in which everything is read and built lazily. `lineage` is shared with the snapshots of earlier
+ * edits, so unchanged results are reused.
  */
 function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
   const { settings, reader, reuse } = lineage
@@ -135,7 +138,7 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
   return snapshot
 }
 
-/** The members of a snapshot that are about the objects as they are written. */
+/** Creates the snapshot members that expose objects as written, rather than as built. */
 function createWrittenView(
   { files, project, targets, revisions }: Pick<Snapshot, 'files' | 'project' | 'targets' | 'revisions'>,
   { reader, reuse }: Lineage,
@@ -164,7 +167,7 @@ function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']
     if (after) files.set(uri, after)
     else files.delete(uri)
   }
-  // The order of the files decides between equal objects, and must not depend on the order of the changes.
+  // Sort the files, because their order decides between duplicate objects and must not depend on the order of edits.
   return assembleSnapshot(
     isAdded ? new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1))) : files,
     revisions,
@@ -172,7 +175,7 @@ function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']
   )
 }
 
-/** The snapshot with exactly these files. Where it has the same already, it keeps them with all that was read from them. */
+/** Returns a snapshot with exactly these files. Unchanged files keep their existing instances and cached results. */
 export function withAllFiles(snapshot: Snapshot, files: readonly SourceFile[]): Snapshot {
   const wanted = new Map(files.map(file => [file.uri, file]))
   const uris = [...new Set([...snapshot.files.keys(), ...wanted.keys()])]
@@ -183,7 +186,7 @@ export function withAllFiles(snapshot: Snapshot, files: readonly SourceFile[]): 
   )
 }
 
-/** Does the slow part of `written` with pauses. */
+/** Warms the caches for the slow part of `written`. Yields regularly to keep the editor responsive. */
 export function* preloadWritten(snapshot: Snapshot): Task<void> {
   let count = 0
   for (const file of snapshot.files.values()) {
@@ -196,11 +199,11 @@ export function* preloadWritten(snapshot: Snapshot): Task<void> {
 }
 
 /**
- * Each question can need other releases of the charts, so it gets a new budget for rendering. Questions in comments share
- * that of their files.
+ * Resets the budget for rendering charts, because each query can need different releases. Queries in comments share the
+ * budget of their files.
  */
 export const renewBudget = (snapshot: Snapshot): void => snapshot.project().charts.budget.renew()
 
-/** The snapshot with the target that a question defines. */
+/** Returns a snapshot that uses the target defined in the query's options, if there is such a definition. */
 export const snapshotForTarget = (snapshot: Snapshot, { target }: Pick<ExplainOptions, 'target'>): Snapshot =>
   typeof target === 'object' ? snapshot.withDefinitions([target]) : snapshot

@@ -13,7 +13,7 @@ import { parseStream } from '../yaml/stream.ts'
 import { resolvePath } from './kustomize/kustomization.ts'
 import { mayBeManifest } from './supported-objects.ts'
 
-/** What is known about a running cluster. Apart from its gaps, it has no other objects of the kinds that were read. */
+/** Metadata about a live cluster. Apart from its gaps, the object list is complete for the kinds that were read. */
 export interface StoredCluster {
   /** The name of kubectl's context, and its namespace if it has one. */
   context: string
@@ -22,41 +22,49 @@ export interface StoredCluster {
   version: string
   /** The analyzers whose objects could not be read. They give no answers. */
   lacks: readonly AnalyzerId[]
-  /** What the user cannot list. */
+  /** The kinds that the user is not allowed to list. */
   gaps: readonly Gap[]
   /** The first line of each object, in order. */
   places: readonly { line: number; title: string }[]
 }
 
-/** One version of a file. Whatever is read from it is kept with it, and so is shared by all snapshots that contain it. */
+/** One version of a file. Parse results are cached on it, so all snapshots that contain it share them. */
 export interface SourceFile {
   uri: string
-  /** Without encoding, as kustomizations name it. */
+  /** The path without URI encoding, as kustomizations reference it. */
   path: string
-  /** Its objects are those that a running cluster has stored. It also has `outputOf`. */
+  /** Set if this virtual file contains the objects of a live cluster. `outputOf` is then also set. */
   cluster?: StoredCluster | undefined
-  /** For what kubectl or Helm prints: the target that it is, and the namespace of its objects that name none. */
+  /**
+   * Set if this virtual file is the output of kubectl or Helm. Describes its target, and the default namespace of its
+   * objects.
+   */
   outputOf?: { name: string; assumptions: readonly string[]; namespace?: string } | undefined
-  /** All of its objects are built, even those that can matter to no problem or answer. */
+  /** True if all objects are built, including objects that cannot affect a diagnostic or answer. */
   isWhole?: boolean
-  /** An editor has not opened this file of a chart, so its objects are only read if a kustomization takes it in. */
+  /** True for a chart file that is not open in the editor. Its objects are only read if a kustomization includes it. */
   isForHelm?: boolean
-  /** Why its content is not known: "it is larger than 100 MB". It is a gap of each target that has it. */
+  /**
+   * The reason that the file was not read: "it is larger than 100 MB". The file becomes a gap in each target that
+   * includes it.
+   */
   unreadReason?: string
   download?: DownloadOrigin
   text(): string
-  /** The content of an archive, or of a file of a chart that is only decoded when it is needed. */
+  /** The raw content of an archive, or of a chart file that is decoded lazily. */
   bytes?: Uint8Array | undefined
   stream(): YamlStream
   documents(): readonly SourceDocument[]
-  /** The objects that can matter to a problem or an answer. A file without any is not parsed for this. */
+  /**
+   * Returns the objects that can affect a diagnostic or answer. A prefilter avoids parsing files without such objects.
+   */
   objects(): readonly KubernetesObject[]
 }
 
 export const findStoredCluster = ({ files }: { files: ReadonlyMap<string, SourceFile> }): StoredCluster | undefined =>
   [...files.values()].find(({ cluster }) => cluster)?.cluster
 
-/** A file that is parsed on demand. The ranges of its objects are those in the file. */
+/** Creates a file that is parsed lazily. Object ranges are relative to the start of the file. */
 export function fileOfText(
   source: SourceText & Pick<SourceFile, 'cluster' | 'outputOf'>,
   settings: DetectionSettings = {},
@@ -69,13 +77,16 @@ export function fileOfText(
 }
 
 /**
- * A file that is being edited. Its documents can move at any time, so the ranges of its objects count from the first line
- * of their document, and `stream` has the current places. An edit then only costs the documents that it touches.
+ * Creates a file that is being edited. Edits shift its documents, so object ranges are relative to their own document,
+ * and `stream` has the current offsets. An edit then only invalidates the documents that it touches.
  */
 export const editedFile = (uri: string, stream: YamlStream): SourceFile =>
   fileOfStream(uri, stream, toStandaloneDocument)
 
-/** The same for a file that can be opened later, and is parsed on demand. `objects` tells when its objects count. */
+/**
+ * Like `editedFile`, for a file on disk that may be opened later. It is parsed lazily. `objects` controls whether its
+ * objects are read: always, only if a kustomization includes it, or never.
+ */
 export function savedFile(uri: string, content: string | Uint8Array, objects: 'all' | 'if named' | 'none'): SourceFile {
   const [text, bytes] = typeof content === 'string' ? [content, undefined] : ['', content]
   const parsed = once(() => editedFile(uri, isGoFile(uri) ? { documents: [] } : parseStream(text)))
@@ -91,7 +102,7 @@ export function savedFile(uri: string, content: string | Uint8Array, objects: 'a
   }
 }
 
-/** A file or folder that exists, and was not read. */
+/** Creates a placeholder for a file or folder that exists but was not read. */
 export const unreadFile = (uri: string, unreadReason: string): SourceFile => ({
   ...fileOfStream(uri, { documents: [] }),
   unreadReason,
@@ -109,7 +120,7 @@ export function fileOfStream(
   return { uri, path: resolvePath(uri), text, stream: () => stream, documents, objects }
 }
 
-/** The same file for printing what is built from it. */
+/** Returns a copy of the file that exposes all its objects, for printing the complete output of a build. */
 export const wholeFile = (file: SourceFile): SourceFile => ({
   ...file,
   isWhole: true,
@@ -135,11 +146,11 @@ export const listDocumentObjects = memoizeByObject(({ uri, document }: SourceDoc
     : [],
 )
 
-/** Whether both have the same content, or both are missing. */
+/** Checks whether two files have the same content, or are both missing. */
 export function isSameFile(a: SourceFile | undefined, b: SourceFile | undefined): boolean {
   if (a === b || !a || !b) return a === b
   if (a.unreadReason !== b.unreadReason) return false
-  // Two versions share the bytes of an unchanged file, which then need not be decoded.
+  // Versions of an unchanged file share one buffer, so decoding can be skipped.
   if (a.bytes !== undefined && a.bytes === b.bytes) return true
   return a.path.endsWith('.tgz') ? isSameBytes(a.bytes, b.bytes) : a.text() === b.text()
 }

@@ -27,13 +27,16 @@ export interface SupportedObject {
   analyzer: Analyzer
 }
 
-/** What the objects of a document depend on, in addition to its text. */
+/** The settings that affect how a document's objects are read. */
 export interface ReadSettings extends Pick<CheckOptions, 'as' | 'bucketPermission' | 'namespace'> {
   /** Absent if no other files are known. */
   findKustomizeUse?: FindKustomizeUse
 }
 
-/** The supported objects of a document, including embedded ones, with the names that it has for them. */
+/**
+ * Returns the objects in a document that an analyzer supports, including embedded objects. They keep the names written
+ * in the document.
+ */
 export const supportedObjects = (
   uri: string,
   document: StreamDocument,
@@ -44,7 +47,7 @@ export const supportedObjects = (
     analyzer,
   }))
 
-/** The object after kustomize changes it, and after its file is applied to the namespace. */
+/** Applies kustomize's changes and the configured namespace to an object. */
 export function asDeployed(object: KubernetesObject, { namespace, findKustomizeUse }: ReadSettings): KubernetesObject {
   const built = applyKustomizeUse(object, findKustomizeUse?.(object.uri))
   return namespace === undefined ? built : applyToNamespace(built, namespace)
@@ -71,7 +74,7 @@ function supportedAsWritten(
   })
 }
 
-/** Whether a file can contain an object that matters to any answer. A quick text search, because most files do not. */
+/** Checks whether a file may contain a relevant object. This is a quick text prefilter, because most files do not. */
 export const mayBeManifest = (source: SourceText, settings: DetectionSettings = {}): boolean =>
   !isLargeWithoutObjects(source.text) && hasWordsOfManifest(source, settings)
 
@@ -86,23 +89,26 @@ const hasWordsOfManifest = prefilter(
     mayBeNamedByRole(text),
 )
 
-/** kustomize also renames these in the resourceNames of roles. Large ones, such as dashboards, would take too much memory. */
+/**
+ * Matches ConfigMaps and Secrets, which kustomize also renames in a role's resourceNames. Large files, such as
+ * dashboards, are skipped to save memory.
+ */
 const mayBeNamedByRole = (text: string): boolean => text.length < 20_000 && /^kind: (?:ConfigMap|Secret)\b/m.test(text)
 
-/** JSON patches, replacements, configurations and transformers. */
+/** Matches kustomize inputs: JSON patches, replacements, configurations and transformers. */
 const OF_KUSTOMIZE = /\bop"?:|\bfield(?:Paths|Specs):|\bpath: (?:spec|metadata|subjects)\/|Transformer\b/
 
-/** Whether a file contains a supported object. `parse` spares parsing it again. */
+/** Checks whether a file contains a supported object. Pass `parse` to reuse an existing parse result. */
 export const hasSupportedObjects = ({ uri, text }: SourceText, parse = () => parseStream(text)): boolean =>
   !isLargeWithoutObjects(text) &&
   mayContainSupportedObject(text, analyzers) &&
   parse().documents.some(document => supportedObjects(uri, document).length > 0)
 
-/** Only the first document of a file is read as the option requires. */
+/** Checks whether the option `as` applies to a document. It only applies to the first document of a file. */
 export const isForcedAuditPolicy = (document: StreamDocument, { as }: Pick<CheckOptions, 'as'>): boolean =>
   as !== undefined && document.index === 0
 
-/** The objects of each kind. */
+/** Groups objects by their analyzer. */
 export const objectsByAnalyzer = memoizeByObject((policies: readonly SupportedObject[]) =>
   analyzers.map(analyzer => ({
     analyzer,

@@ -9,21 +9,26 @@ import type { SourceFile } from './source-file.ts'
 /** Objects that are applied together. */
 export interface Target extends Build {
   source: TargetSummary['source']
-  /** Its name if the user gave it one. Otherwise its folder, or one file if those of a folder repeat objects. */
+  /**
+   * The configured name, or else the target's folder. A file path if the folder was split because its files contain
+   * duplicates.
+   */
   path: string
   /** The paths of the files that it is built from. */
   files: ReadonlySet<string>
-  /** What the build takes for granted for all of its objects. Each resource can have further assumptions. */
+  /** The assumptions that apply to all objects of the build. Each resource can have additional assumptions. */
   assumptions: readonly string[]
-  /** The objects in the strings of its objects, such as a policy in a ConfigMap. */
+  /** Objects embedded in string values, such as a policy in a ConfigMap. */
   embedded?: readonly KubernetesObject[]
-  /** It is a component that nothing uses, or an application that the cluster next to it does not reach. */
+  /**
+   * True for an unused component, and for an application that the repository's self-managing cluster does not reach.
+   */
   isDisabled?: boolean
-  /** It is an entry point that applies itself, and so has all applications of its cluster. */
+  /** True for an entry point that manages itself, and therefore includes all applications of its cluster. */
   isCluster?: boolean
   /** For an entry point, the tools that apply it: "Flux", "Argo CD". */
   tools?: readonly string[]
-  /** Its optional parts that count as applied, because they contain the open file. */
+  /** The optional parts that are enabled, because they contain the open file or the query's service account. */
   openParts?: readonly string[]
 }
 
@@ -32,8 +37,8 @@ export const isEntryPoint = ({ source }: Target): boolean => source === 'entry p
 export const isEnabled = ({ isDisabled }: Target): boolean => !isDisabled
 
 /**
- * The objects that are embedded in others. Charts are left out, because their values are not objects, and templates have
- * none yet.
+ * Lists the objects embedded in strings in these files. Skips chart files, because values are not objects and templates
+ * are not rendered yet.
  */
 export const embeddedInFiles = (paths: Iterable<string>, { fileAt, charts }: Project): KubernetesObject[] =>
   [...paths].flatMap(path => (charts.isOfChart(path) ? [] : (fileAt(path) ?? []))).flatMap(listEmbeddedObjects)
@@ -46,7 +51,7 @@ const listEmbeddedObjects = memoizeByObject((file: SourceFile) => {
 export const isApplied = ({ optional }: Resource, { openParts }: Target): boolean =>
   optional === undefined || openParts?.includes(optional) === true
 
-/** The assumptions of a target and of these of its objects. Without `isRead`, those of all objects. */
+/** Collects the assumptions of a target and of its objects that match `isRead` (by default, all objects). */
 export function collectAssumptions(target: Target, isRead = (_: KubernetesObject) => true): string[] {
   const ofObjects = target.resources.flatMap(resource =>
     resource.assumptions && isApplied(resource, target) && isRead(resource.object) ? resource.assumptions : [],

@@ -1,6 +1,6 @@
 /**
- * Finds the targets of a snapshot. Each source of targets has a function here that returns `Target`s. The
- * output of kubectl or Helm, and so a live cluster, is a file of its own.
+ * Finds the targets of a snapshot, with one function per kind of source. The output of kubectl or Helm and live
+ * clusters are modeled as virtual files.
  */
 
 import type { TargetDefinition } from '../api/target.ts'
@@ -36,18 +36,18 @@ export interface Targets {
   includedCharts: readonly InstallableChart[]
   /** Builds a kustomization that another one includes, as if it were applied alone. */
   buildIncluded(kustomization: Kustomization): Task<Target>
-  /** The built targets in groups that can share a cluster, so that each is in at least one. For check and diff. */
+  /** Groups the built targets into possible clusters for check and diff. Each target is in at least one group. */
   grouped(): Task<GroupedTargets>
 }
 
 export interface GroupedTargets {
   groups: readonly TargetGroup[]
-  /** The same object as long as there are the same targets in the same groups. It keeps their clusters. */
+  /** The cache for the groups' clusters. It is replaced when the targets or groups change. */
   layout: Reuse
 }
 
 export interface TargetSettings {
-  /** They replace the search for kustomizations and charts. */
+  /** The configured targets. They replace the discovery of kustomizations and charts. */
   targets?: readonly TargetDefinition[] | undefined
   /** For the charts that entry points install. */
   kubernetesVersion?: string | undefined
@@ -112,7 +112,10 @@ function* listCharts(
   })
 }
 
-/** Edits within objects do not change the groups, so they are kept as indexes until the structure changes. */
+/**
+ * Groups the built targets. Edits within objects do not affect grouping, so the groups are cached as indexes until
+ * `structure` changes.
+ */
 function* groupBuiltTargets(built: readonly Target[], structure: object, reuse: Reuse): Task<GroupedTargets> {
   yield* preloadObjects(built)
   const paths = JSON.stringify(built.map(({ path }) => path))
@@ -128,7 +131,7 @@ function* groupBuiltTargets(built: readonly Target[], structure: object, reuse: 
   }
 }
 
-/** The folders of the definitions that have no kustomization, entry point or chart. */
+/** Returns the folders of the configured targets that contain no kustomization, entry point or chart. */
 export const findUnknownDefinitions = (project: Project, definitions: readonly TargetDefinition[] = []): string[] =>
   definitions.flatMap(({ kustomize, helm }) => {
     if (helm !== undefined) return project.charts.folders.has(folderPath(helm)) ? [] : helm
@@ -136,7 +139,7 @@ export const findUnknownDefinitions = (project: Project, definitions: readonly T
     return project.entryFiles().some(path => isInsideFolder(path, folderPath(kustomize))) ? [] : kustomize
   })
 
-/** What kubectl or Helm has printed. */
+/** Creates a target for each virtual file with kubectl or Helm output. */
 const listOutputTargets = memoizeByObject(({ files, resourcesAt }: Project): Target[] =>
   files.flatMap(({ path, outputOf, cluster }) => {
     if (!outputOf) return []
@@ -215,7 +218,10 @@ function createOverlayBuilder(
   }
 }
 
-/** The objects of a component that nothing uses are disabled. */
+/**
+ * Applies the configured default namespace to a resource, and marks it as disabled if it belongs to an unused
+ * component.
+ */
 function placeResource(
   resource: Resource,
   { folder, isComponent }: Kustomization,
@@ -226,7 +232,10 @@ function placeResource(
   return isComponent ? { optional: folder, ...placed } : placed
 }
 
-/** Names targets and their parts for people. URIs and absolute paths are shortened by the folder that all share. */
+/**
+ * Creates a function that returns the display name of a target or part. URIs and absolute paths become relative to the
+ * common ancestor of `paths`.
+ */
 export function createTargetNamer(paths: readonly string[]): (path: string) => string {
   const [first = ''] = paths
   const steps = /^\/|:/.test(first) ? first.split('/').slice(0, -1) : []

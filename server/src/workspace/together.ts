@@ -5,8 +5,8 @@ import { isFileOfChart } from './charts/chart-target.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /**
- * For `snapshot.memo`. Returns whether two objects can be in one target. It compares their files, because each
- * target builds objects of its own.
+ * Creates a predicate that checks whether two objects can be in the same target. It compares their files, because each
+ * target builds its own object instances. Use it with `snapshot.memo`.
  */
 export function createTogetherTest({ files, targets }: Snapshot): AreTogether {
   const containing = memoize((uri: string) => {

@@ -1,11 +1,14 @@
-/** What the user of a context cannot list in a running cluster. */
+/** Creates and describes gaps for the kinds that a kubectl context is not allowed to list in a live cluster. */
 
 import { listAnd, listOr } from '../base/wording.ts'
 import type { UnlistedKind } from '../cluster/gap.ts'
 import { formatSearchScope, type Gap } from '../cluster/gap.ts'
 import type { StoredCluster } from './source-file.ts'
 
-/** The gap for objects of these kinds. With `outside`, those in that namespace are known. */
+/**
+ * Creates the gap for these kinds. If `outside` is set, the objects in that namespace are known and not part of the
+ * gap.
+ */
 export const createUnlistedGap = (unlisted: UnlistedKind, kinds: readonly string[], outside?: string): Gap => ({
   id: `unlisted ${unlisted.context} ${unlisted.plural}`,
   reason: describeUnlisted([unlisted]).reason,
@@ -16,7 +19,7 @@ export const createUnlistedGap = (unlisted: UnlistedKind, kinds: readonly string
 export const listUnlistedKinds = (gaps: readonly Gap[]): UnlistedKind[] =>
   gaps.flatMap(({ cause }) => (cause.type === 'unlisted' ? cause : []))
 
-/** The words for several gaps together. */
+/** Describes several unlisted kinds in one condition. */
 export function describeUnlisted(unlistedKinds: readonly UnlistedKind[]) {
   const plurals = listAnd([...new Set(unlistedKinds.map(({ plural }) => plural))])
   return {
@@ -26,6 +29,6 @@ export function describeUnlisted(unlistedKinds: readonly UnlistedKind[]) {
   }
 }
 
-/** Where objects of this kind were looked for. Without a cluster, in the files. */
+/** Describes where objects of this kind were searched for: in the live cluster, or else in the files. */
 export const describeSearchedPlace = (kind: string, cluster: StoredCluster | undefined): string =>
   formatSearchScope({ gaps: cluster?.gaps ?? [], isStored: cluster !== undefined }, [kind])

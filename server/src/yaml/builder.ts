@@ -29,7 +29,7 @@ export interface Builder {
   problems: SyntaxProblem[]
   /** Errors that go-yaml only reports after it has parsed the whole document. */
   decodeProblems: SyntaxProblem[]
-  /** Contains something that decoding may reject. */
+  /** The tree has an alias, a tag, an unusual key or a non-finite number, so the checks in decode.ts have to run. */
   suspicious: boolean
   /** The text has template parts: marks in a scalar are placeholders. */
   readonly templated: boolean

@@ -4,9 +4,9 @@ import type { Path } from './path.ts'
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }
 
 /**
- * One step of a fix, as a change of the tree. `editsForChanges` converts it to the smallest text edits that keep comments,
- * indentation, quotes and line endings. Paths start at the document's root. They and the item numbers in them name
- * places before the plan, whatever earlier changes do.
+ * One step of a fix, as a change to the tree. `editsForChanges` converts it to minimal text edits that preserve
+ * comments, indentation, quotes and line endings. Paths start at the document's root. Paths and item indexes always
+ * refer to the original document, regardless of earlier changes in the plan.
  */
 export type Change =
   | { op: 'rename'; path: Path; to: string }
@@ -39,7 +39,7 @@ export interface FixPlan {
   title: string
   preferred?: boolean
   changes: readonly Change[]
-  /** For an object in a string: changes of the document around it. */
+  /** For an object embedded in a string: changes to the host document. */
   outer?: readonly Change[]
   /** New objects to add after the current one. */
   beside?: readonly { [key: string]: Json }[]

@@ -1,15 +1,15 @@
 import { type Builder, innermostCollection } from './builder.ts'
 import type { Entry, Item } from './tree.ts'
 
-/** How error recovery moves children to the place where they were probably intended. */
+/** Tree operations for error recovery, which attach badly indented children to their most likely parent. */
 
-/** The entries of a deeper block are added to the innermost collection. */
+/** Treats an over-indented block as a continuation of the innermost collection. */
 export function joinDeeperBlock(b: Builder): void {
   const frame = innermostCollection(b)
   if (frame) frame.joined++
 }
 
-/** Whether the block that ends was joined to another one. */
+/** Ends a block started by `joinDeeperBlock`. Returns false if no such block is open. */
 export function leaveJoinedBlock(b: Builder): boolean {
   const frame = innermostCollection(b)
   if (!frame || frame.joined === 0) return false

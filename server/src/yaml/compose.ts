@@ -52,7 +52,7 @@ const isUnusualKey = (key: Node): boolean =>
   (typeof key.value === 'number' && Math.abs(key.value) >= LARGEST_INT) ||
   isMergeKey(key)
 
-const remember = (b: Builder, node: Node): void => {
+const registerAnchor = (b: Builder, node: Node): void => {
   if (node.anchor !== undefined) b.anchors.set(node.anchor, node)
 }
 
@@ -73,7 +73,7 @@ export function addScalar(b: Builder, token: Token, properties: Properties | und
     node.value = resolvePlainScalar(text)
     if (typeof node.value === 'number' && !Number.isFinite(node.value)) b.suspicious = true
   }
-  remember(b, node)
+  registerAnchor(b, node)
   attach(b, node, properties?.start ?? node.start)
 }
 
@@ -85,7 +85,7 @@ function resolveWithTag(b: Builder, node: ScalarNode, uri: string): void {
   else node.value = resolved.value
 }
 
-/** A missing key or value. `at`: its place; -1: after the current key. */
+/** Adds a zero-width null for a missing key or value at offset `at`, or after the current key if `at` is -1. */
 export function addNull(b: Builder, at: number, properties: Properties | undefined): void {
   const frame = innermostCollection(b)
   const place = Math.max(at >= 0 ? at : (frame?.key?.end ?? frame?.childStart ?? 0), b.reached)
@@ -100,7 +100,7 @@ export function addNull(b: Builder, at: number, properties: Properties | undefin
     value: null,
   }
   if (properties !== undefined && properties.uri !== '') resolveWithTag(b, node, properties.uri)
-  remember(b, node)
+  registerAnchor(b, node)
   attach(b, node, properties?.start ?? place)
 }
 
@@ -117,7 +117,7 @@ export function addAlias(b: Builder, token: Token): void {
 }
 
 function open(b: Builder, node: MappingNode | SequenceNode, properties: Properties | undefined): void {
-  remember(b, node)
+  registerAnchor(b, node)
   if (node.anchor !== undefined) b.openAnchored.add(node)
   const parent = innermostCollection(b)
   if (parent !== undefined && parent.childStart < 0) parent.childStart = properties?.start ?? node.start
@@ -158,7 +158,7 @@ export function closeCollection(b: Builder, end: number): void {
     }
     node.end = end >= 0 ? end : (node.entries[node.entries.length - 1]?.end ?? node.start)
   } else node.end = end >= 0 ? end : (node.items[node.items.length - 1]?.end ?? node.start)
-  // An array that grew by push() has room for 17 items, and most of these have one or two. Its copy has no spare room.
+  // Copying saves memory: an array grown by push() has capacity for 17 items, and most collections have one or two.
   if (node.type === 'mapping') node.entries = node.entries.slice()
   else node.items = node.items.slice()
   if (node.anchor !== undefined) b.openAnchored.delete(node)

@@ -20,7 +20,10 @@ const isMarker = (text: string, at: number, end: number, code: number): boolean 
   text.charCodeAt(at + 2) === code &&
   (at + 3 >= end || isBlankOrEnd(text.charCodeAt(at + 3)))
 
-/** The type of a line. Comments end at any of YAML's line breaks, of which editors only support some. */
+/**
+ * Classifies a line as a marker, directive, content or blank (which includes comments). YAML has more line break
+ * characters than editors do, so content can follow a comment on the same editor line.
+ */
 function kindOfLine(text: string, start: number, end: number): number {
   if (isMarker(text, start, end, DASH)) return DOCUMENT_START
   if (isMarker(text, start, end, DOT)) return DOCUMENT_END
@@ -35,7 +38,7 @@ function kindOfLine(text: string, start: number, end: number): number {
   }
 }
 
-/** The start of the next line; `cr`: the text has CRs. */
+/** Returns the offset of the next line. `cr` is whether the text contains any carriage return. */
 function nextLine(text: string, start: number, cr: boolean): number {
   if (!cr) return text.indexOf('\n', start) + 1 || text.length
   for (let i = start; i < text.length; i++) {

@@ -19,7 +19,10 @@ function allowedAliasRatio(steps: number): number {
 const isExcessive = (steps: number, aliasSteps: number): boolean =>
   aliasSteps > 100 && steps > 1000 && aliasSteps / steps > allowedAliasRatio(steps)
 
-/** The allowed values of "<<". Anything else is rejected. */
+/**
+ * Returns the mappings that a "<<" value merges, in reverse order; undefined if it is not a mapping or a list of
+ * mappings.
+ */
 function mergedNodes(value: Node): Node[] | undefined {
   const isMapping = (node: Node): boolean =>
     node.type === 'mapping' || (node.type === 'alias' && (node.target === undefined || node.target.type === 'mapping'))
@@ -51,7 +54,7 @@ function pushChildren(tasks: Task[], node: Node, problems: SyntaxProblem[]): voi
   }
 }
 
-/** Visits the nodes like go-yaml's decoder, with expanded aliases, until the decoder would stop. */
+/** Simulates go-yaml's decoder, expanding aliases, to find invalid keys, invalid merges and excessive aliasing. */
 function decode(root: Node): { problems: SyntaxProblem[]; excessive: boolean } {
   const problems: SyntaxProblem[] = []
   const tasks: Task[] = [root]
@@ -78,10 +81,10 @@ function decode(root: Node): { problems: SyntaxProblem[]; excessive: boolean } {
   return { problems, excessive: false }
 }
 
-/** Replaces the target of an alias that has none. */
+/** A stand-in for the target of an unresolved alias. */
 const NOTHING: Node = { type: 'scalar', start: 0, end: 0, style: 'plain', text: '', value: null }
 
-/** Values that JSON does not support. sigs.k8s.io/yaml and encoding/json reject them if they are part of the value. */
+/** Finds keys and values that JSON cannot represent, such as `.inf`. sigs.k8s.io/yaml and encoding/json reject them. */
 function jsonProblems(root: Node): SyntaxProblem[] {
   const problems: SyntaxProblem[] = []
   const seen = new Set<Node>()
@@ -105,8 +108,8 @@ function jsonProblems(root: Node): SyntaxProblem[] {
   return problems
 }
 
-/** Expanding the aliases would take too much work in relation to the size of the text, so they get no target. */
-function cutAliases(root: Node): void {
+/** Unlinks every alias from its anchor, so that later passes cannot expand an excessively aliased document. */
+function unlinkAliases(root: Node): void {
   const waiting: Node[] = [root]
   for (let node = waiting.pop(); node; node = waiting.pop()) {
     if (node.type === 'alias') node.target = undefined
@@ -115,11 +118,11 @@ function cutAliases(root: Node): void {
   }
 }
 
-/** Errors of go-yaml's decoder. Aliases beyond its limit have no target from here on. */
+/** Returns the errors of go-yaml's decoder. As a side effect, unlinks all aliases if they exceed go-yaml's limit. */
 export function findAliasProblems({ root, suspicious }: Builder): SyntaxProblem[] {
   if (!suspicious || root === undefined) return []
   const { problems, excessive } = decode(root)
-  if (excessive) cutAliases(root)
+  if (excessive) unlinkAliases(root)
   return problems
 }
 

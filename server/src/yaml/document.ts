@@ -40,7 +40,7 @@ export interface StreamDocument {
   line: number
 }
 
-/** An immutable text. An edit returns a new one, which shares all documents that it did not touch. */
+/** An immutable parsed file. An edit returns a new stream, which shares the unchanged documents with this one. */
 export interface YamlStream {
   documents: readonly StreamDocument[]
 }

@@ -15,37 +15,46 @@ import { childrenOf, type Node } from './tree.ts'
 export { applySpanEdits as applyEdits, type SpanEdit } from './edit/span-edit.ts'
 
 /**
- * The edits of `document.text` for all changes, in the order of the text and without touching each other. Paths start
- * at the document's root, and name places before the first change. Below an alias or a merge key, the anchor's text
- * changes. There are no edits if one of the changes is not possible: its path does not exist, a key is already used, an
- * alias would lose its anchor, a template or invalid text is in the way, the place is in ignored text, or the document is nested too deeply.
+ * Converts tree changes to sorted, non-adjacent edits of `document.text`. Paths start at the root and refer to the
+ * original document. A change below an alias or merge key edits the anchored node.
+ * Returns [] if any change is impossible: its path does not exist, its key is already used, an alias would lose its
+ * anchor, it touches a template or invalid or ignored text, or the document is nested too deeply.
  */
 export function editsForChanges(document: YamlDocument, changes: readonly Change[]): SpanEdit[] {
   if (document.root && isDeepTree(document.root)) return []
   if (changes.some(change => 'value' in change && holdsPlaceholder(change.value))) return []
-  const plan = changes.map(change => settled(document, change))
+  const plan = changes.map(change => normalizeChange(document, change))
   const cut = isOneStep(plan) ? undefined : cutOutChangedItem(document, plan)
   const edits = cut ? moved(editsIn(cut.part, cut.changes), cut.offset) : editsIn(document, plan)
   if (plan.some(({ op }) => op === 'remove') && hidesSyntaxError(document, edits)) return []
   return edits.some(({ span }) => isUnread(document, span.end)) || !isReadable(document, edits) ? [] : edits
 }
 
-/** The number of characters of a document in which fixes are tried. Larger ones are written by programs, in ordinary YAML. */
-const MAX_TRIED = 20_000
+/**
+ * The maximum document length for which edits are verified by reparsing. Larger documents are usually generated, and
+ * use simple YAML.
+ */
+const MAX_VERIFIED_LENGTH = 20_000
 
-/** A tag, an anchor or a template part can be in the way of new text. */
+/**
+ * Checks that the document still parses after the edits. A nearby tag, anchor or template part can make new text
+ * invalid.
+ */
 const isReadable = (document: YamlDocument, edits: readonly SpanEdit[]): boolean =>
-  document.text.length > MAX_TRIED || staysReadable(document, applySpanEdits(document.text, edits))
+  document.text.length > MAX_VERIFIED_LENGTH || staysReadable(document, applySpanEdits(document.text, edits))
 
-/** If a syntax error disappears with an entry, it was in the rest of that entry, which now belongs to another one. */
+/**
+ * Checks whether a removal makes a syntax error disappear. That means that only part of a malformed entry was removed,
+ * and its remainder now parses as part of another entry.
+ */
 const hidesSyntaxError = ({ text, problems, format }: YamlDocument, edits: readonly SpanEdit[]): boolean =>
   problems.length > 0 &&
-  text.length <= MAX_TRIED &&
+  text.length <= MAX_VERIFIED_LENGTH &&
   parseDocument(applySpanEdits(text, edits), { templates: true, format }).problems.length < problems.length
 
 /**
- * After a syntax error, the tree is a guess, so an edit there may have another effect. YAML also ends lines at U+0085 and
- * U+2028, so text after such a line may be in the part that is ignored.
+ * Checks whether `offset` is past a syntax error or in ignored text, where the tree is a guess and edits are unsafe. An
+ * edit can land in ignored text because YAML also ends lines at U+0085 and U+2028.
  */
 const isUnread = ({ unread, problems: [error], guessedFrom }: YamlDocument, offset: number): boolean =>
   [unread?.start, error?.start, guessedFrom].some(from => from !== undefined && offset > from)
@@ -69,8 +78,11 @@ const moved = (edits: readonly SpanEdit[], by: number): SpanEdit[] =>
 
 const holdsPlaceholder = (value: Json): boolean => hasPlaceholder(JSON.stringify(value))
 
-/** The change without parts that depend on earlier changes: no path through an alias, no "first", no "last". */
-function settled(document: YamlDocument, change: Change): Change {
+/**
+ * Normalizes a change against the original document, so that it can be rebased. Resolves aliases in its paths, `before:
+ * ''` to the first key, and out-of-range indexes to the end of the list.
+ */
+function normalizeChange(document: YamlDocument, change: Change): Change {
   const { root } = document
   if (!root) return change
   const canonicalChange = { ...change, path: canonicalPath(root, change.path) }
@@ -100,7 +112,7 @@ function firstKey(root: Node, path: Path): string | undefined {
   return first && keyName(first.key)
 }
 
-/** The number of an existing item; undefined for the end of the sequence. */
+/** Returns `index` if the sequence has that item, and otherwise undefined, which means the end. */
 function numberOf(root: Node, path: Path, index: number | undefined): number | undefined {
   const sequence = collectionAt(root, path)?.node
   return index !== undefined && sequence && index < childrenOf(sequence).length ? index : undefined

@@ -8,7 +8,7 @@ import { rangeOfSpan } from './lines.ts'
 import { parseStream } from './stream.ts'
 import type { ScalarNode, Span } from './tree.ts'
 
-/** The place of a document that a string of another document contains. */
+/** The location of a YAML document that is embedded in a string of another document, the host. */
 export interface Embedding {
   host: StreamDocument
   node: ScalarNode
@@ -48,7 +48,7 @@ export function offsetInEmbedded({ scalar, offset }: Embedding, host: number): n
   return scalarOffset === undefined || scalarOffset < offset ? undefined : scalarOffset - offset
 }
 
-/** A part of a document, embedded or not: a KubernetesObject. */
+/** The fields of a `KubernetesObject` that map its spans to the file. */
 interface WithEmbedding {
   embedding?: Embedding
   toRange(span: Span): Range

@@ -88,7 +88,7 @@ export function fieldsOf(mapping: MappingNode): Fields {
     const known = fields.get(key)
     const first = known?.first ?? outer
     if (known && !mapping.open) duplicates.push({ key, entry: outer, first })
-    const value = known && mapping.open ? eitherOf(known.value, entry.value) : entry.value
+    const value = known && mapping.open ? mergeBranchValues(known.value, entry.value) : entry.value
     fields.set(key, { key, entry, value, merged: entry !== outer, first })
   }
   if (hasMerge(mapping)) for (const { entry, outer } of stepsOf(mapping)) set(entry, outer)
@@ -96,8 +96,11 @@ export function fieldsOf(mapping: MappingNode): Fields {
   return { get: key => fields.get(key), all: [...fields.values()], duplicates }
 }
 
-/** One of two values, which the template chooses. */
-function eitherOf(earlierValue: Node, laterValue: Node): Node {
+/**
+ * Combines the values of a key that appears in two template branches. A collection is marked open, and differing
+ * scalars become a placeholder.
+ */
+function mergeBranchValues(earlierValue: Node, laterValue: Node): Node {
   if (laterValue.type === 'mapping' || laterValue.type === 'sequence') return { ...laterValue, open: true }
   if (laterValue.type !== 'scalar' || (earlierValue.type === 'scalar' && earlierValue.value === laterValue.value))
     return laterValue
@@ -106,14 +109,17 @@ function eitherOf(earlierValue: Node, laterValue: Node): Node {
 
 const hasMerge = ({ entries }: MappingNode): boolean => entries.some(({ key }) => isMergeKey(key))
 
-/** The keys of mappings with more entries, with merges or with branches of a template, are read once for all requested fields. */
-const FEW = 16
+/**
+ * The largest mapping that `fieldOf` searches linearly. Larger mappings, and mappings with merges or template branches,
+ * use a cached index.
+ */
+const MAX_LINEAR_SEARCH = 16
 
 const readFields = memoizeByObject((mapping: MappingNode): Fields => fieldsOf(mapping))
 
-/** One field of a finished tree. */
+/** Looks up a field by key. Results can be cached, so the tree must not change afterward. */
 export function fieldOf(mapping: MappingNode, key: string): Field | undefined {
-  if (mapping.entries.length > FEW || mapping.open) return readFields(mapping).get(key)
+  if (mapping.entries.length > MAX_LINEAR_SEARCH || mapping.open) return readFields(mapping).get(key)
   for (let i = mapping.entries.length - 1; i >= 0; i--) {
     const entry = mapping.entries[i] as Entry
     // A merge only overrides the entries before it.

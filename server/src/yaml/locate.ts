@@ -16,7 +16,6 @@ export interface NodeLocator {
   spanOf(place: Place): Span
 }
 
-/** Both functions for one tree. */
 export function createNodeLocator(root: Node | undefined): NodeLocator {
   /** The entry or item for one step of a path. */
   const stepInto = (node: Node | undefined, step: string | number): Entry | Item | undefined => {
@@ -46,10 +45,10 @@ export function createNodeLocator(root: Node | undefined): NodeLocator {
   }
 }
 
-/** Finds one node of a tree (see Locator). */
+/** Returns the node at a path (see `NodeLocator`). */
 export const nodeAt = (root: Node | undefined, path: Path): Node | undefined => createNodeLocator(root).nodeAt(path)
 
-/** Finds one span of a tree (see Locator). */
+/** Returns the span of a place (see `NodeLocator`). */
 export const spanOfPlace = (root: Node | undefined, place: Place): Span => createNodeLocator(root).spanOf(place)
 
 const isEmptySpan = (span: Span): boolean => span.start === span.end

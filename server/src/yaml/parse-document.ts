@@ -57,7 +57,7 @@ export function parseDocument(text: string, options: ParseOptions = {}): YamlDoc
   return parseAroundSchemas(text, parse) ?? parse(text)
 }
 
-/** The same without deferring large schemas, so that `problems` also has their errors. */
+/** Like `parseDocument`, but parses large CRD schemas eagerly, so that `problems` includes their errors. */
 export function parseWholeDocument(text: string, options: ParseOptions = {}): YamlDocument {
   if (options.format === 'json') {
     const { root, problems, comments } = readJsonText(text)
@@ -68,7 +68,7 @@ export function parseWholeDocument(text: string, options: ParseOptions = {}): Ya
   return parts.length > 0 ? parseTemplate(text, parts) : parseYaml(text)
 }
 
-/** Parses a document with another text in place of a part, to try what the user types or gets suggested. */
+/** Parses a copy of the document with one edit applied, to try out a keystroke or a completion. */
 export function parseEditedDocument(
   { text, format }: YamlDocument,
   { start, end, newText }: { start: number; end: number; newText: string },
@@ -87,8 +87,9 @@ export function staysReadable({ problems, unread, guessedFrom, format }: YamlDoc
 }
 
 /**
- * The problems that templates cannot have caused: outside of conditions and loops, with no template part on their line
- * or the last one with content before it. Problems after the first uncertain one may follow from it.
+ * Returns the syntax errors that a template cannot have caused: outside of conditions and loops, with no template part
+ * on their line or the previous content line. Stops at the first uncertain error, because later errors may follow from
+ * it.
  */
 function safeProblems(problems: readonly SyntaxProblem[], { text, parts }: Masked): SyntaxProblem[] {
   if (problems.length === 0) return []

@@ -13,7 +13,7 @@ export const hasPlaceholder = (text: string): boolean => text.includes(PLACEHOLD
 /** The text for people: "{{…}}-viewer". */
 export const displayText = (text: string): string => text.replaceAll(PLACEHOLDER, '{{…}}')
 
-/** Whether the text can be this one after the template fills in its placeholders. */
+/** Checks whether `text` can render to `filled`, treating each placeholder as a wildcard. */
 export function canBecomeText(text: string, filled: string): boolean {
   const [start = '', ...others] = text.split(PLACEHOLDER)
   const end = others.pop()

@@ -50,7 +50,10 @@ function readValue(r: JsonReader): void {
 
 const isClosing = (character: string | undefined): boolean => character === '}' || character === ']'
 
-/** A comma, colon or closing bracket that is not allowed here. Returns whether it was one. */
+/**
+ * Consumes a comma, colon or closing bracket where a key or value is expected, and reports it unless it closes an empty
+ * collection. Returns false for other characters.
+ */
 function readStray(r: JsonReader, where: string): boolean {
   const character = r.text[r.pos]
   if (isClosing(character) && r.builder.frames.length > 0) {

@@ -60,7 +60,7 @@ function scannerOf({ text, units: { codes, rejected }, templateLines }: TextToRe
   return createScanner(text, upToThere, rejected, tolerant, templateLines)
 }
 
-function attempt(source: TextToRead, tolerant: boolean): Attempt {
+function tryParse(source: TextToRead, tolerant: boolean): Attempt {
   const scanner = scannerOf(source, tolerant)
   const builder = createTreeBuilder(source.templateLines !== undefined)
   try {
@@ -82,7 +82,10 @@ const controlCharacter = (at: number): SyntaxProblem => ({
   end: at + 1,
 })
 
-/** One problem per line, in the order of the text. Error recovery can find the cause of an error before its place. */
+/**
+ * Merges the strict parser's error with the errors from recovery, sorted and at most one per line. The strict error is
+ * dropped if recovery found its cause at or before it.
+ */
 function onePerLine(rejection: SyntaxProblem, faults: readonly SyntaxProblem[], lineStarts: readonly number[]) {
   const known = faults[0] !== undefined && faults[0].start <= rejection.start
   const problems = known ? [...faults] : [rejection, ...faults]
@@ -96,7 +99,7 @@ function onePerLine(rejection: SyntaxProblem, faults: readonly SyntaxProblem[], 
 /** The tree and comments of a text that go-yaml accepts as it is; undefined for any other. It stops at the first error. */
 export function readValidYaml(text: string): Pick<Reading, 'root' | 'comments'> | undefined {
   const units = toTextUnits(text)
-  const strict = attempt({ text, units, templateLines: undefined }, false)
+  const strict = tryParse({ text, units, templateLines: undefined }, false)
   const { scanner, builder, rejection } = strict
   if (rejection || isStopped(strict, units.rejected)) return undefined
   const isValid = builder.problems.length === 0 && findDecodeProblems(builder).length === 0
@@ -108,7 +111,7 @@ export function readValidYaml(text: string): Pick<Reading, 'root' | 'comments'> 
  * parser that recover from each error.
  */
 export function readYamlText(source: TextToRead): Reading {
-  const strict = attempt(source, false)
+  const strict = tryParse(source, false)
   const { rejected, lineStarts } = source.units
   const stopped = isStopped(strict, rejected)
   const rejection = stopped ? controlCharacter(rejected) : strict.rejection
@@ -118,7 +121,7 @@ export function readYamlText(source: TextToRead): Reading {
     const { unread } = strict
     return { root: builder.root, comments: scanner.comments, problems, broken: false, unread }
   }
-  const { scanner, builder } = attempt(source, true)
+  const { scanner, builder } = tryParse(source, true)
   findAliasProblems(builder)
   const faults = stopped ? [rejection, ...scanner.problems] : scanner.problems
   const problems = onePerLine(rejection, faults, lineStarts)

@@ -8,14 +8,17 @@ export function hasSameContent(a: YamlDocument, b: YamlDocument): boolean {
   return isSameNode(a.root, b.root)
 }
 
-/** Apart from comments, quotes and indentation. */
+/** Compares two trees, ignoring comments, quotes and indentation. */
 export function isSameNode(a: Node | undefined, b: Node | undefined): boolean {
-  const [first, second] = [contentOf(a), contentOf(b)]
+  const [first, second] = [flattenTree(a), flattenTree(b)]
   return first.length === second.length && first.every((word, i) => Object.is(word, second[i]))
 }
 
-/** The number of children comes before them, so different trees have different contents. */
-function contentOf(root: Node | undefined): unknown[] {
+/**
+ * Flattens a tree into an array for comparison. Child counts are included, so that different shapes never give the same
+ * array.
+ */
+function flattenTree(root: Node | undefined): unknown[] {
   const content: unknown[] = []
   const waiting = root ? [root] : []
   for (let node = waiting.pop(); node; node = waiting.pop()) {

@@ -1,6 +1,6 @@
 /**
- * The schemas of CustomResourceDefinitions are most of the text of many repositories, and no answer reads them. A large one
- * is only parsed when its entries are used, so syntax errors in it are not among the problems of its document.
+ * Parses large CRD schemas lazily. They are most of the text of many repositories, and no query reads them. A large
+ * schema is only parsed when its entries are accessed, so its syntax errors are not in the document's `problems`.
  */
 import { once } from '../base/memoize.ts'
 import type { YamlDocument } from './document.ts'
@@ -16,10 +16,16 @@ const KEY = 'openAPIV3Schema'
 /** A shorter schema is parsed at once, because little would be saved. */
 const MIN_LENGTH = 2_000
 
-/** An anchor in a schema could be the target. The asterisk comes first, because spaces have replaced the schemas. */
+/**
+ * Matches an alias, which could refer to an anchor in a skipped schema. The asterisk comes before the lookbehind for
+ * speed, because the schemas have been replaced by long runs of spaces.
+ */
 const ALIAS = /\*(?<=[\s,[{]\*)[\w-]/
 
-/** The content of the lines from `from` on that are indented by more than `column`, without comments at its ends. */
+/**
+ * Returns the span of the block after `from` that is indented by more than `column`, without leading and trailing
+ * comments.
+ */
 function blockAt(text: string, from: number, column: number): Span {
   const firstLine = /^( *)[^\s#]/gm
   const lineOutside = new RegExp(`\\n {0,${column}}[^\\s#]`, 'g')
@@ -36,7 +42,10 @@ function blockAt(text: string, from: number, column: number): Span {
   }
 }
 
-/** The large blocks that look like schemas. Only the tree shows whether they are. */
+/**
+ * Finds large `openAPIV3Schema` blocks by a text search. The caller has to confirm in the tree that they are CRD
+ * schemas.
+ */
 export function findLargeSchemas(text: string): Span[] {
   if (!text.includes(KEY)) return []
   const keyLine = /^( +)openAPIV3Schema: *$/gm
@@ -65,14 +74,17 @@ const valueAt = (node: Node | undefined, key: string): Node | undefined =>
 const itemsIn = (node: Node | undefined): Node[] =>
   node?.type === 'sequence' ? node.items.map(({ value }) => value) : []
 
-function isDefinition(object: Node | undefined): boolean {
+function isCrd(object: Node | undefined): boolean {
   const kind = valueAt(object, 'kind')
   return kind?.type === 'scalar' && kind.value === 'CustomResourceDefinition'
 }
 
-/** The schemas of a definition, or of those in a List, by their offsets. In v1beta1, all versions can share one. */
+/**
+ * Returns the schemas of a CRD, or of the CRDs in a List, by start offset. In v1beta1, all versions can share
+ * `spec.validation`.
+ */
 function schemasIn(root: Node | undefined): Map<number, MappingNode> {
-  const specs = [root, ...itemsIn(valueAt(root, 'items'))].filter(isDefinition).map(object => valueAt(object, 'spec'))
+  const specs = [root, ...itemsIn(valueAt(root, 'items'))].filter(isCrd).map(object => valueAt(object, 'spec'))
   const owners = specs.flatMap(spec => [
     valueAt(spec, 'validation'),
     ...itemsIn(valueAt(spec, 'versions')).map(version => valueAt(version, 'schema')),
@@ -102,7 +114,10 @@ function defer(schema: MappingNode, parsedSchemas: () => Map<number, MappingNode
   Object.defineProperty(schema, 'entries', { get: () => parsedSchemas().get(schema.start)?.entries ?? [] })
 }
 
-/** undefined if the text has no large schemas, or has to be parsed as a whole. */
+/**
+ * Parses a document, but defers its large schemas until they are accessed. Returns undefined if there are none, or if
+ * skipping them could change the rest of the tree.
+ */
 export function parseAroundSchemas(text: string, parse: Parse): YamlDocument | undefined {
   const blocks = findLargeSchemas(text)
   if (blocks.length === 0) return undefined
@@ -116,7 +131,10 @@ export function parseAroundSchemas(text: string, parse: Parse): YamlDocument | u
   return { ...outline, text, lineStarts: lineStartsOf(text), textWithoutSchemas: replaceSchemas(text, blocks, '{}') }
 }
 
-/** The same document with the shortest schemas that are still deferred, to try quickly whether that works. */
+/**
+ * Shrinks the schemas to the minimum length that is still deferred, for a cheap test of whether `parseAroundSchemas`
+ * succeeds.
+ */
 export const withShortSchemas = (text: string, schemas: readonly Span[]): string =>
   replaceSchemas(
     text,
@@ -130,5 +148,5 @@ function replaceSchemas(text: string, schemas: readonly Span[], replacement: str
   return pieces.join('') + text.slice(schemas.at(-1)?.end)
 }
 
-/** The text in which to search for the words of objects. */
+/** Returns the text to use for keyword searches, which excludes deferred schemas. */
 export const searchedTextOf = ({ text, textWithoutSchemas }: YamlDocument): string => textWithoutSchemas ?? text

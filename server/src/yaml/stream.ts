@@ -8,13 +8,16 @@ import { findLargeSchemas, parseAroundSchemas, withShortSchemas } from './schema
 import { findAlternativeBounds, findDefinitionBounds } from './template/definitions.ts'
 
 /** A document after "..." has to start with "---". */
-function withoutMarker(document: YamlDocument): YamlDocument {
+function addMissingMarkerProblem(document: YamlDocument): YamlDocument {
   const start = document.root?.start ?? 0
   const problem = { message: 'did not find expected <document start>', start, end: document.root?.end ?? start }
   return { ...document, lacksMarker: true, problems: [problem, ...document.problems] }
 }
 
-/** Definitions of Helm, and a role and a binding in the branches of a condition, are also documents, unless they are in a string. */
+/**
+ * Splits a document further at the offsets from `findBounds`, such as the edges of Helm `define` blocks. Valid YAML is
+ * not split, because the match is then inside a string.
+ */
 function cutAt(findBounds: (text: string) => number[], text: string, cut: Cut): Cut[] {
   const cutText = text.slice(cut.start, cut.end)
   const bounds = findBounds(cutText).map(at => cut.start + at)
@@ -23,7 +26,10 @@ function cutAt(findBounds: (text: string) => number[], text: string, cut: Cut): 
   return starts.map((start, i) => ({ start, end: starts[i + 1] ?? cut.end, marked: cut.marked || i > 0 }))
 }
 
-/** Helm removes its comments, so a line in one that starts with "..." does not end the document. */
+/**
+ * Rejoins documents that were split at a "..." line inside a Helm comment. Helm removes the comment before the YAML is
+ * parsed.
+ */
 function joinComments(text: string, cuts: readonly Cut[]): Cut[] {
   const joined: Cut[] = []
   let isOpen = false
@@ -36,14 +42,14 @@ function joinComments(text: string, cuts: readonly Cut[]): Cut[] {
   return joined
 }
 
-/** Parses the documents of a text, but uses the existing ones that are unchanged at the start and the end. */
+/** Parses the documents of a text, reusing the unchanged leading and trailing documents of `before`. */
 function readYamlDocuments(text: string, before: readonly StreamDocument[]): YamlDocument[] {
   const cuts = joinComments(text, cutDocuments(text))
     .flatMap(cut => cutAt(findDefinitionBounds, text, cut))
     .flatMap(cut => cutAt(findAlternativeBounds, text, cut))
   const texts = cuts.map(({ start, end }) => text.slice(start, end))
   const shift = before.length - texts.length
-  // Only the first one needs no marker.
+  // Only the first document can omit "---".
   const lacksMarker = (at: number) => at > 0 && !cuts[at]?.marked
   const known = (at: number, number: number): YamlDocument | undefined => {
     const old = before[number]?.document
@@ -58,11 +64,11 @@ function readYamlDocuments(text: string, before: readonly StreamDocument[]): Yam
     const same = at < head ? known(at, at) : at >= tail ? known(at, at + shift) : undefined
     if (same) return same
     const document = parseDocument(documentText, { templates: true })
-    return lacksMarker(at) ? withoutMarker(document) : document
+    return lacksMarker(at) ? addMissingMarkerProblem(document) : document
   })
 }
 
-/** The same for a text that can start with JSON objects. */
+/** Like `readYamlDocuments`, but also handles concatenated JSON objects at the start of the text. */
 function readDocuments(text: string, before: readonly StreamDocument[]): YamlDocument[] {
   const objects = leadingJsonObjects(text)
   if (objects.length === 0) return readYamlDocuments(text, before)
@@ -71,7 +77,10 @@ function readDocuments(text: string, before: readonly StreamDocument[]): YamlDoc
   return objects.with(-1, objects.at(-1) + rest).map(parseJsonLines)
 }
 
-/** Documents consist of whole lines. So what follows an object on its last line is an error, although kubectl reads it. */
+/**
+ * Parses one leading JSON object. Documents consist of whole lines here, so further text on the object's last line is
+ * an error, although kubectl accepts it.
+ */
 function parseJsonLines(text: string): YamlDocument {
   if (isJsonObject(text)) return parseDocument(text, { format: 'json' })
   const { unread, ...document } = parseDocument(text)
@@ -95,8 +104,8 @@ function place(documents: readonly YamlDocument[]): StreamDocument[] {
 }
 
 /**
- * Parses all documents of a text. A text that is one JSON object is a single document in that format. After an edit, the
- * documents of the stream `before` that have not changed are the same objects.
+ * Parses all documents of a text. A text that is one JSON object becomes a single JSON document. Unchanged documents of
+ * the previous version `before` are reused, and keep their identity.
  */
 export function parseStream(text: string, before?: YamlStream): YamlStream {
   if (isJsonObject(text)) return { documents: place([parseDocument(text, { format: 'json' })]) }
@@ -111,8 +120,8 @@ export interface EditedLines {
 }
 
 /**
- * `parseStream` that only looks at the documents around the edits. What follows an untouched "---" line is split in the same
- * way, whatever is before that line.
+ * Incremental `parseStream`: splits and parses only the documents around the edited lines. This is safe because the
+ * text after an untouched "---" line splits in the same way, whatever precedes it.
  */
 export function editStream(before: YamlStream, { lines, head, tail }: EditedLines): YamlStream {
   const { documents } = before
@@ -136,7 +145,7 @@ export function editStream(before: YamlStream, { lines, head, tail }: EditedLine
   }
 }
 
-/** The characters of a stream that become a tree when it is parsed: all but its large schemas. */
+/** Returns the number of characters that are parsed eagerly, which excludes deferred CRD schemas. */
 export function parsedLength(text: string): number {
   if (!text.includes('openAPIV3Schema')) return text.length
   return cutDocuments(text).reduce((sum, { start, end }) => sum + parsedLengthOfDocument(text.slice(start, end)), 0)
@@ -145,7 +154,7 @@ export function parsedLength(text: string): number {
 function parsedLengthOfDocument(text: string): number {
   const schemas = findLargeSchemas(text)
   const rest = schemas.reduce((length, { start, end }) => length - (end - start), text.length)
-  // The test parses the rest, which must not take more memory than the limit that this length is for.
+  // The check below parses the remaining text, so that text must itself be within the size limit.
   if (rest > INPUT_LIMITS.manifestsLength) return text.length
   return parseAroundSchemas(withShortSchemas(text, schemas), outline =>
     parseWholeDocument(outline, { templates: true }),

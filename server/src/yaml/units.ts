@@ -7,7 +7,7 @@ export interface TextUnits {
   codes: Uint16Array
   /** The offset of each line's first character, as editors count them: LF, CR LF or CR ends a line. */
   lineStarts: number[]
-  /** The offset of the first rejected one; -1 for none. */
+  /** The offset of the first character that go-yaml rejects; -1 for none. */
   rejected: number
 }
 
@@ -24,7 +24,7 @@ export function toTextUnits(text: string): TextUnits {
   const codes = new Uint16Array(length + 1)
   const lineStarts = lineStartsOf(text)
   let rejected = -1
-  // The units of ASCII are its bytes, which are copied much faster than one character after another.
+  // Fast path for ASCII: its UTF-8 bytes equal its UTF-16 units, and can be copied in bulk.
   if (length >= MIN_ENCODED_LENGTH && !BEYOND_PRINTABLE_ASCII.test(text)) {
     codes.set(UTF_8.encode(text))
     return { codes, lineStarts, rejected }

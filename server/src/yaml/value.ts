@@ -11,12 +11,12 @@ function put(container: JsonContainer, key: string | number, value: unknown): vo
 
 /**
  * The value as sigs.k8s.io/yaml returns it as JSON; a missing node is null. A node with several aliases becomes one
- * shared object. `look` is called with the fields of each mapping.
+ * shared object. `onMapping` is called with the fields of each mapping.
  */
-export function nodeToValue(root: Node | undefined, look: (fields: Fields) => void = () => {}): unknown {
+export function nodeToValue(root: Node | undefined, onMapping: (fields: Fields) => void = () => {}): unknown {
   const containers = new Map<Node, JsonContainer>()
   const waiting: Node[] = []
-  const held = (node: Node | undefined): unknown => {
+  const convertNode = (node: Node | undefined): unknown => {
     const resolved = deref(node)
     if (resolved === undefined) return null
     if (resolved.type === 'scalar') return resolved.value
@@ -27,14 +27,15 @@ export function nodeToValue(root: Node | undefined, look: (fields: Fields) => vo
     waiting.push(resolved)
     return container
   }
-  const result = held(root)
+  const result = convertNode(root)
   for (let node = waiting.pop(); node; node = waiting.pop()) {
     const container = containers.get(node) as JsonContainer
     if (node.type === 'mapping') {
       const fields = fieldsOf(node)
-      look(fields)
-      for (const { key, value } of fields.all) put(container, key, held(value))
-    } else if (node.type === 'sequence') for (const { value } of node.items) (container as unknown[]).push(held(value))
+      onMapping(fields)
+      for (const { key, value } of fields.all) put(container, key, convertNode(value))
+    } else if (node.type === 'sequence')
+      for (const { value } of node.items) (container as unknown[]).push(convertNode(value))
   }
   return result
 }

@@ -7,8 +7,8 @@ const STAGES = ['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic
 const formatBody = (isLogged: boolean): string => (isLogged ? 'logged' : 'not logged')
 
 /**
- * Compares each part of each event separately. So a difference has the same words under every policy, and a known one
- * in a body cannot hide a wrong level.
+ * Compares each part of each event separately. A difference is then described identically under every policy, and a
+ * known difference in a body cannot hide a wrong level.
  */
 export function findEventDifferences(
   title: string,

@@ -1,4 +1,4 @@
-/** A cluster that logs the requests of many policies' users. */
+/** A cluster whose audit policy merges many test policies, each with its own users. */
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { vi } from 'vitest'

@@ -1,4 +1,7 @@
-/** A server has one audit policy, and its start is slow. So many policies become one, in which each has its own users. */
+/**
+ * Merges many audit policies into one, each restricted to its own users, because kube-apiserver loads a single policy
+ * and starts slowly.
+ */
 
 export interface PolicyRule {
   readonly level: string

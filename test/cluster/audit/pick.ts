@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Random } from '../../random.ts'
+import type { Random } from '../../support/random.ts'
 
 export function pick<T>(random: Random, items: readonly T[]): T {
   const item = items[random(items.length)]

@@ -1,6 +1,6 @@
 /** The policies under which the sample requests are sent. */
 import { readdirSync, readFileSync } from 'node:fs'
-import type { Random } from '../../random.ts'
+import type { Random } from '../../support/random.ts'
 import { SENDERS } from './logged-cluster.ts'
 import { formatPolicy, type PolicyRule } from './merge-policies.ts'
 import { pick } from './pick.ts'

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { LOOPBACK } from '../../free-port.ts'
+import { LOOPBACK } from '../../support/free-port.ts'
 import { spawnApiServer } from '../control-plane/servers.ts'
 
 /** What kube-apiserver finds in its container. Paths are those in the container, and start with /etc/ or /var/. */

@@ -1,7 +1,10 @@
-/** Setups of kube-apiserver: those of start-inputs.yaml, and random changes of the usual one. */
+/**
+ * kube-apiserver configurations to test: the entries of start-inputs.yaml, and random mutations of a typical
+ * configuration.
+ */
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import type { Random } from '../../random.ts'
+import type { Random } from '../../support/random.ts'
 import { pick } from './pick.ts'
 import type { Container } from './server-start.ts'
 

@@ -1,4 +1,4 @@
-/** Requests whose events differ in size: those of the other comparisons, and larger ones as real clients send them. */
+/** Requests whose audit events differ in size: the sample requests, and larger requests like those of real clients. */
 import assert from 'node:assert/strict'
 import { vi } from 'vitest'
 import type { HttpRequest } from '../control-plane/api-client.ts'

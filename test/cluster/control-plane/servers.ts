@@ -3,7 +3,7 @@ import { generateKeyPairSync } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { spawnTied, type TiedProcess } from '../../../scripts/spawn-tied.ts'
-import { findFreePort, LOOPBACK } from '../../free-port.ts'
+import { findFreePort, LOOPBACK } from '../../support/free-port.ts'
 import { tokenFor } from './api-client.ts'
 import { findProgram } from './programs.ts'
 

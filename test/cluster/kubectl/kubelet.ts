@@ -8,7 +8,7 @@ import type { IncomingMessage } from 'node:http'
 import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import type { Duplex } from 'node:stream'
-import { LOOPBACK } from '../../free-port.ts'
+import { LOOPBACK } from '../../support/free-port.ts'
 
 /** It borrows the certificate in the cluster's folder, because kube-apiserver does not verify that of a kubelet. */
 export async function startKubelet(folder: string): Promise<Server> {

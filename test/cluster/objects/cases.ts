@@ -1,7 +1,7 @@
 /** The files to try: those of the validation tables, and valid objects with changes. */
 import { readFileSync } from 'node:fs'
 import { parse, stringify } from 'yaml'
-import type { Random } from '../../random.ts'
+import type { Random } from '../../support/random.ts'
 import { applyChange, type Change, formatChange, generateChanges, parseChange } from './changes.ts'
 
 export interface Case {

@@ -1,5 +1,5 @@
 /** Changes to valid objects: one field gets another value, or is removed. */
-import type { Random } from '../../random.ts'
+import type { Random } from '../../support/random.ts'
 
 /** Keys, and indexes as text. */
 export type Path = readonly string[]

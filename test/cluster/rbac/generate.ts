@@ -1,5 +1,5 @@
-/** Random scenarios. They use few words, so that rules and requests often almost match. */
-import type { Random } from '../../random.ts'
+/** Generates random RBAC scenarios from a small vocabulary, so that rules and requests often almost match. */
+import type { Random } from '../../support/random.ts'
 import type { AccessRequest, RbacObject, Rule, Scenario, Selector, Subject } from './scenario.ts'
 import { CUSTOM_GROUP, MISSING_ROLE, NAMESPACES } from './scenario.ts'
 

@@ -1,4 +1,4 @@
-/** The examples of the rule pages, sorted by the real program that reads them. Only their content decides that. */
+/** The examples of the rule pages, classified by their content according to the real program that reads them. */
 import { parseAllDocuments } from 'yaml'
 import { check } from '../../../server/src/index.ts'
 import { minorOfVersion } from '../../../server/src/kubernetes/version.ts'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'mocha'
 import { commands, type Location, WorkspaceEdit, workspace } from 'vscode'
-import { eventually } from '../vscode/gestures/eventually.ts'
+import { eventually } from '../../support/eventually.ts'
 import { inFolder, open, problems, rangeOf, ruleOf, supported } from './editor.ts'
 
 describe('Check Workspace', () => {
@@ -29,7 +29,7 @@ describe('a template that is opened', () => {
     const edit = new WorkspaceEdit()
     edit.replace(values.uri, rangeOf(values, '5432'), '543200')
     await workspace.applyEdit(edit)
-    // The values switch the template off, so it is a warning.
+    // The values disable the template, so it is a warning.
     await eventually(() => assert.deepEqual(problems(template), ['warning apiserver/invalid {{ .Values.db.port }}']))
   })
 })

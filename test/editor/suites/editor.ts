@@ -18,9 +18,9 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { eventually } from '../vscode/gestures/eventually.ts'
+import { eventually } from '../../support/eventually.ts'
 
-/** Opens a file of the folder by its path in it, shows it, and takes back what another test did to it. */
+/** Opens and shows a file by its workspace-relative path, and reverts edits from earlier tests. */
 export async function open(path: string): Promise<TextDocument> {
   const document = await workspace.openTextDocument(inFolder(path))
   await window.showTextDocument(document)

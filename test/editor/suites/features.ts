@@ -1,4 +1,4 @@
-/** What VS Code gets from the extension, in either of its hosts. */
+/** Tests the language features through the VS Code API, in both the Node and the web extension host. */
 import assert from 'node:assert/strict'
 import { describe, it } from 'mocha'
 import {
@@ -13,7 +13,7 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { eventually } from '../vscode/gestures/eventually.ts'
+import { eventually } from '../../support/eventually.ts'
 import {
   actions,
   applied,
@@ -122,7 +122,7 @@ describe('quick fixes', () => {
     await eventually(() => assert.equal(document.getText(), before))
   })
 
-  it('switch a rule off for a line', async () => {
+  it('disable a rule for a line', async () => {
     const document = await open('mistakes.yaml')
     await reported(document)
     const off = (await actions(document, '"deployment"', CodeActionKind.QuickFix)).find(({ title }) =>
@@ -308,7 +308,7 @@ describe('settings', () => {
     await eventually(() => assert.equal(problems(document)[2], 'warning audit/unknown-resource "deployment"'))
   })
 
-  it('switch everything off, and on again', async () => {
+  it('disable everything, and enable it again', async () => {
     const document = await open('mistakes.yaml')
     await reported(document)
     const settings = workspace.getConfiguration('whichrule', document)

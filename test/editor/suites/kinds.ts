@@ -1,4 +1,6 @@
-/** The shortest way through the extension: for each kind of file a diagnostic, a hover, a quick fix, an explanation and a snippet. */
+/**
+ * Smoke test of the extension: a diagnostic, a hover, a quick fix, an explanation and a snippet for each kind of file.
+ */
 import assert from 'node:assert/strict'
 import { describe, it } from 'mocha'
 import {
@@ -11,7 +13,7 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { eventually } from '../vscode/gestures/eventually.ts'
+import { eventually } from '../../support/eventually.ts'
 import { actions, applied, hints, hoverText, open, problems, rangeOf, reported } from './editor.ts'
 
 /** Each file has one mistake, and a question in a comment. */

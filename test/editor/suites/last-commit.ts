@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { before, describe, it } from 'mocha'
 import { commands, extensions, Range, type TextDocument, WorkspaceEdit, workspace } from 'vscode'
-import { eventually } from '../vscode/gestures/eventually.ts'
+import { eventually } from '../../support/eventually.ts'
 import { inFolder, open, problems } from './editor.ts'
 
 const AUTHOR = ['-c', 'user.name=test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false']

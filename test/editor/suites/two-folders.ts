@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import childProcess from 'node:child_process'
 import { before, describe, it } from 'mocha'
 import { commands, extensions, languages, Position, Range, type TextDocument, Uri, window, workspace } from 'vscode'
-import { eventually } from '../vscode/gestures/eventually.ts'
+import { eventually } from '../../support/eventually.ts'
 import { inFolder, offered, problems, reported, ruleOf, supported } from './editor.ts'
 
 const [STRICT, LENIENT] = [0, 1]

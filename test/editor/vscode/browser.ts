@@ -4,7 +4,10 @@ import { type Browser, chromium, type LaunchOptions, type Page } from 'playwrigh
 import type { Installation } from './install/vscode.ts'
 import { isFailedLine, isSuiteLine } from './suite/lines.ts'
 
-/** Headless Chromium that reaches nothing but this machine; a sandbox within a container is not to be had. */
+/**
+ * Options for a headless Chromium that can only reach localhost. Its sandbox is disabled because it does not work in a
+ * container.
+ */
 export const launchOptions = (installation: Pick<Installation, 'chromium'>): LaunchOptions => ({
   executablePath: installation.chromium,
   args: [

@@ -11,7 +11,7 @@
  * `env.remoteName` is set, the extension runs as a workspace extension, and Node is that of the server, not Electron's.
  */
 
-export { eventually } from './gestures/eventually.ts'
+export { eventually } from '../../support/eventually.ts'
 export type { DrawnLine } from './gestures/screen.ts'
 export { findEditor } from './install/editor.ts'
 export { type HostRun, runInHost } from './run-in-host.ts'

@@ -16,11 +16,11 @@ import type { VsCodeAddress } from './start.ts'
 import { copyWorkspace } from './workspace-copy.ts'
 
 export interface WindowOptions {
-  /** Absolute path of the folder or .code-workspace file that is copied and opened; nothing: an empty window. */
+  /** Absolute path of the folder or .code-workspace file to copy and open. If omitted, the window is empty. */
   readonly folder?: string
   /** File to open at the start, by its path in the folder. */
   readonly file?: string
-  /** Nothing: 1280 by 800. */
+  /** Defaults to 1280 by 800. */
   readonly size?: PageSize
 }
 

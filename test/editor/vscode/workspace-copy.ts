@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 
-/** A place for one run: a copy of the folder to work in, and room for logs and data. */
+/** The temporary folders of one run: a copy of the workspace, and space for logs and data. */
 export interface Place {
   /** Folder or .code-workspace file to open, within the copy; nothing if none was asked for. */
   readonly open: string | undefined

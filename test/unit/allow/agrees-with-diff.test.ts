@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { type AllowEdit, type Diff, diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 import { edgesOf, singleConnections, singlePermissions } from '../diff/meaning.ts'
 import {
   account,

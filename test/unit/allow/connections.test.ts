@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { parseAllDocuments, stringify } from 'yaml'
 import { openWorkspace } from '../../../server/src/index.ts'
-import { cilium, denyAll, manifest, workload } from './manifests.ts'
+import { cilium, denyAll, manifest, workload } from '../../support/allow-manifests.ts'
 
 const open = (text: string) => openWorkspace([{ uri: 'a.yaml', text }])
 

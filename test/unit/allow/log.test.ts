@@ -4,7 +4,7 @@ import type { AuditLevel } from '../../../server/src/api/explanation.ts'
 import { runSync } from '../../../server/src/base/task.ts'
 import { logRequest } from '../../../server/src/features/allow/log.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { snapshotOfTexts } from '../../snapshot.ts'
+import { snapshotOfTexts } from '../../support/snapshot.ts'
 
 const uri = 'file:///policy.yaml'
 const POLICY = `apiVersion: audit.k8s.io/v1

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { type AllowOptions, openWorkspace } from '../../../server/src/index.ts'
-import { granted, manifest, workload } from './manifests.ts'
+import { granted, manifest, workload } from '../../support/allow-manifests.ts'
 
 type Files = Record<string, string>
 

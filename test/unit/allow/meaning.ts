@@ -1,4 +1,7 @@
-/** What a target allows, from `permissions` and `reach`. It avoids `diff`, because `allow` proves its edits with that. */
+/**
+ * Computes everything that a target allows, using `permissions` and `reach`. It avoids `diff` to stay independent of
+ * how `allow` verifies its edits.
+ */
 import { runSync } from '../../../server/src/base/task.ts'
 import { loadAllTargets } from '../../../server/src/features/query/targets.ts'
 import { openWorkspace, type Reach, type TargetDefinition, type Workspace } from '../../../server/src/index.ts'

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { openWorkspace, type TargetDefinition } from '../../../server/src/index.ts'
+import { denyAll, workload } from '../../support/allow-manifests.ts'
+import { pack, type Texts } from '../../support/helm/charts.ts'
 import { type Files, sourcesOf } from '../diff/project.ts'
-import { pack, type Texts } from '../helm/charts.ts'
-import { denyAll, workload } from './manifests.ts'
 
 const LIST_JOBS = 'list jobs.batch -n news --as system:serviceaccount:news:blog-web'
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { it } from 'vitest'
 import { type AllowEdit, openWorkspace, type Request } from '../../../server/src/index.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 import { hasPort, isIn } from '../diff/meaning.ts'
 import {
   ADDRESSES,

@@ -1,8 +1,11 @@
-/** When a mistake is corrected, when a list gets an entry, and at which scope. test/cases/commands/repair has further cases. */
+/**
+ * Tests when `allow` corrects a mistake, when it adds a list entry, and which scope it grants.
+ * test/cases/commands/repair has further cases.
+ */
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { type AllowOptions, openWorkspace } from '../../../server/src/index.ts'
-import { denyAll, granted, manifest, service, workload } from './manifests.ts'
+import { denyAll, granted, manifest, service, workload } from '../../support/allow-manifests.ts'
 
 function allow(files: Record<string, string>, request: string, options: AllowOptions = {}) {
   const sources = Object.entries(files).map(([uri, text]) => ({ uri, text }))

@@ -2,7 +2,16 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { openWorkspace, type SourceText } from '../../../server/src/index.ts'
-import { admin, cilium, denyAll, granted, manifest, podsWith, service, workload } from './manifests.ts'
+import {
+  admin,
+  cilium,
+  denyAll,
+  granted,
+  manifest,
+  podsWith,
+  service,
+  workload,
+} from '../../support/allow-manifests.ts'
 
 type Files = string | Record<string, string>
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { it } from 'vitest'
 import { type AllowEdit, type Diff, openWorkspace, type TargetDefinition } from '../../../server/src/index.ts'
-import { isThorough } from '../../amount.ts'
+import { isThorough } from '../../support/amount.ts'
 import { type Files, sourcesOf } from '../diff/project.ts'
 import { meaningOf, permissionFacts } from './meaning.ts'
 
@@ -30,7 +30,7 @@ const factOf = ({ subject, namespace = '', verb, path, group, resource, name, fr
     ? `${subject} in ${namespace}: ${verb} ${path ?? `${group}/${resource} ${name}`}`
     : `${from} -> ${to} ${protocol} ${port}`
 
-/** A fact without a name includes those with one. */
+/** Checks whether a fact is covered. A permission without a resource name covers the same permission for any name. */
 const isAmong = (fact: string, facts: Iterable<string>): boolean =>
   [...facts].some(one => one === fact || (one.endsWith(' ') && fact.startsWith(one)))
 

@@ -4,7 +4,7 @@ import { describe, it } from 'vitest'
 import { countEvents, type LoggedEvent } from '../../../server/src/node/audit-log/count-events.ts'
 import { readAuditEventRequest } from '../../../server/src/request/document/audit-event.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 
 /** As kube-apiserver writes it. Go escapes these characters in JSON. */
 const lineOf = (event: object): string =>

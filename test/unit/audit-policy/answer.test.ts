@@ -10,7 +10,7 @@ import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { anyRequest, anyRule, RUNS } from './arbitraries.ts'
 import { ruleOf } from './policy-of.ts'
 
-/** Texts of a rule are taken one after the other. */
+/** Maps each string of a rule through `textOf`, in order. */
 function withTexts(rule: AuditRule, textOf: (text: string) => string): AuditRule {
   const all = (texts: readonly string[]) => texts.map(textOf)
   return {

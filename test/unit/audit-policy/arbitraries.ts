@@ -3,7 +3,7 @@ import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/mod
 import type { RequestAttributes } from '../../../server/src/request/normalize.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'
 
-/** Few words, so that rules and requests meet often. */
+/** A small vocabulary, so that random rules often match random requests. */
 const USERS = ['alice', 'bob', '', '*', 'system:node:n1']
 const GROUPS = ['dev', 'ops', 'system:authenticated', '*']
 const RESOURCE_VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection', 'proxy', '']

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { groupCoverageRows } from '../../../server/src/features/query/coverage-rows.ts'
 import { check, coverage, diff } from '../../../server/src/index.ts'
+import { withEdits } from '../../support/ranges.ts'
 import { linesOf } from '../diff/project.ts'
-import { withEdits } from '../ranges.ts'
 
 const policy = (rules: string) => ({
   uri: 'policy.yaml',

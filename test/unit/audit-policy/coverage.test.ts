@@ -11,8 +11,8 @@ import type { AuditOutcome } from '../../../server/src/api/explanation.ts'
 import { check, coverage, diff, type Problem } from '../../../server/src/index.ts'
 import { toApiRequest } from '../../../server/src/request/normalize.ts'
 import { parseFirstDocument } from '../../../server/src/yaml/open-file.ts'
-import { runsOf } from '../../amount.ts'
-import { withEdits } from '../ranges.ts'
+import { runsOf } from '../../support/amount.ts'
+import { withEdits } from '../../support/ranges.ts'
 
 const table = (name: string) =>
   JSON.parse(readFileSync(new URL(`../../cases/audit-policy/${name}.json`, import.meta.url), 'utf8'))

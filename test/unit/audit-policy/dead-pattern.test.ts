@@ -9,7 +9,7 @@ for (const pattern of ['*', 'pods', 'pods/log', 'pods/*', '*/status', 'a-b.c', '
   })
 }
 
-/** Pattern, why it matches nothing, what was meant. */
+/** Each row has a pattern, the reason that it matches nothing, and the suggested replacements. */
 const dead: [string, string, string[]][] = [
   ['', 'empty', []],
   ['  ', 'empty', []],

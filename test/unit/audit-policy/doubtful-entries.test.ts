@@ -13,7 +13,7 @@ const said = (rule: RuleLiteral) => {
   return rules.flatMap(one => one.run(policy, 37)).map(({ rule: id, severity }) => `${severity} ${id}`)
 }
 
-/** Each would be reported if the template had no say in it. */
+/** Each of these rules would be reported if it did not depend on a template expression. */
 const doubtful: [string, RuleLiteral][] = [
   ['a verb from a template', { verbs: [PLACEHOLDER, `${PLACEHOLDER}*`] }],
   [

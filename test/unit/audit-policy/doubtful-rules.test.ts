@@ -4,7 +4,7 @@ import { rules } from '../../../server/src/analyzers/audit-policy/rules/index.ts
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'
 
-/** Each would be reported if the template had no say in it. */
+/** Each of these rules would be reported if it did not depend on a template expression. */
 const doubtful: [string, RuleLiteral][] = [
   ['a group that a template fills in', { resources: [{ group: PLACEHOLDER, resources: ['deployments'] }] }],
   ['a group with a part from a template', { resources: [{ group: `apps.${PLACEHOLDER}`, resources: ['pods'] }] }],

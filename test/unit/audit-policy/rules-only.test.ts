@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
-import { textIn, withEdits } from '../ranges.ts'
+import { textIn, withEdits } from '../../support/ranges.ts'
 
 const uri = 'file:///policy.yaml'
 

@@ -3,7 +3,7 @@ import { it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
 
-/** Rules of a policy; what a template puts in the place of its words is not known. */
+/** Policy rules with template expressions, whose output is unknown. */
 const inDoubt: [string, string][] = [
   ['a rule that is all template', '  - {{ toYaml . | nindent 2 }}'],
   ['a rule whose template stands on the next line', '  -\n    {{- toYaml .Values.rule | nindent 4 }}'],

@@ -1,9 +1,9 @@
-/** A path that a repository names stays inside of it. */
+/** Paths in a repository's files must not lead outside of the repository. */
 import assert from 'node:assert/strict'
 import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'vitest'
-import { type Files, folderWith, runIn } from './in-process.ts'
+import { type Files, folderWith, runIn } from '../../support/cli/in-process.ts'
 
 const chart = (name: string, rest = '') => `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n${rest}`
 const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web, namespace: shop}\n'

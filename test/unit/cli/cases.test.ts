@@ -1,10 +1,10 @@
 /** Each case meets its expectations, and has the same result without prefilters. */
 import { expect, test } from 'vitest'
-import { type CaseFolder, readTexts, restoreTexts } from '../../cli/case-folder.ts'
-import { type CommandResult, hasLinks, listCases, runCase } from '../../cli/run-case.ts'
 import { IS_WINDOWS, POSIX_ADVICE } from '../../setup/posix-tests.ts'
 import { loadCliWithoutPrefilters } from '../../setup/without-prefilters.ts'
-import { runIn } from './in-process.ts'
+import { type CaseFolder, readTexts, restoreTexts } from '../../support/cli/case-folder.ts'
+import { runIn } from '../../support/cli/in-process.ts'
+import { type CommandResult, hasLinks, listCases, runCase } from '../../support/cli/run-case.ts'
 
 const cliWithoutPrefilters = await loadCliWithoutPrefilters()
 

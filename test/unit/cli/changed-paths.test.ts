@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process'
 import { test } from 'vitest'
 import type { Diff } from '../../../server/src/api/diff.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
-import { ENVIRONMENT } from '../../cli/run-scenario.ts'
-import { type Files, folderWith, runIn } from './in-process.ts'
+import { type Files, folderWith, runIn } from '../../support/cli/in-process.ts'
+import { ENVIRONMENT } from '../../support/cli/run-scenario.ts'
 
 const binding = (user: string) => `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

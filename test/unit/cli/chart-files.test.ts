@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
-import { pack } from '../helm/charts.ts'
-import { type Files, folderWith, runIn, runWith } from './in-process.ts'
+import { type Files, folderWith, runIn, runWith } from '../../support/cli/in-process.ts'
+import { pack } from '../../support/helm/charts.ts'
 
 const chart = (name: string, more = '') => `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n${more}`
 const needs = (repository: string) => `dependencies: [{name: common, version: 1.x, repository: "${repository}"}]\n`

@@ -1,8 +1,8 @@
 /** What the command line reads and reports for Flux. */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { folderWith, runIn, runWith } from '../../support/cli/in-process.ts'
 import { binding, CHART, flux, helmRelease, join } from '../gitops/files.ts'
-import { folderWith, runIn, runWith } from './in-process.ts'
 
 const HOME = { 'home/sync.yaml': flux('apps', './apps') }
 

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
-import { folderWith, runIn, runWith } from './in-process.ts'
+import { folderWith, runIn, runWith } from '../../support/cli/in-process.ts'
 
 const role = (verbs: string) => `apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process'
 import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
-import { ENVIRONMENT } from '../../cli/run-scenario.ts'
-import { folderWith, runIn } from './in-process.ts'
+import { folderWith, runIn } from '../../support/cli/in-process.ts'
+import { ENVIRONMENT } from '../../support/cli/run-scenario.ts'
 
 const binding = (user: string) => `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

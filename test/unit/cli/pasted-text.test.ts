@@ -1,9 +1,9 @@
-/** Pasted text is data: what `allow` rejects, and what it only prints. */
+/** Pasted text is untrusted. Tests which input `allow` rejects, and which edits it prints without writing them. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
-import { folderWith, runIn } from './in-process.ts'
+import { folderWith, runIn } from '../../support/cli/in-process.ts'
 
 const API = 'apiVersion: rbac.authorization.k8s.io/v1'
 const WEB = 'system:serviceaccount:shop:web'

@@ -6,7 +6,7 @@ import { openFileGroup } from '../../../server/src/cli/group.ts'
 import { createProgressLine } from '../../../server/src/cli/progress-line.ts'
 import { checkSnapshot } from '../../../server/src/features/check/diagnostics.ts'
 import { decodeText } from '../../../server/src/node/files/decode.ts'
-import { folderWith, runIn } from './in-process.ts'
+import { folderWith, runIn } from '../../support/cli/in-process.ts'
 
 const ERASE = '\r\u001b[K'
 

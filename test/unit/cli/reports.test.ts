@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import reports from '../../cases/reports.json' with { type: 'json' }
-import { type Files, folderWith, runIn } from './in-process.ts'
+import { type Files, folderWith, runIn } from '../../support/cli/in-process.ts'
 
 for (const { id, why, files, args, expect } of reports) {
   test(`${id}: ${why}`, async () => {

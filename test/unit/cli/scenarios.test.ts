@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { needsShell, type Outcome, type Scenario, splitArguments } from '../../cli/scenario.ts'
-import { testScenarios } from '../../cli/scenario-tests.ts'
-import { runIn } from './in-process.ts'
+import { runIn } from '../../support/cli/in-process.ts'
+import { needsShell, type Outcome, type Scenario, splitArguments } from '../../support/cli/scenario.ts'
+import { testScenarios } from '../../support/cli/scenario-tests.ts'
 
 testScenarios(scenario => !needsShell(scenario), runInProcess)
 

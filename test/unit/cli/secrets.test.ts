@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { folderWith, runIn } from './in-process.ts'
+import { folderWith, runIn } from '../../support/cli/in-process.ts'
 
 const SECRET = (name: string, key: string, value: string) =>
   `apiVersion: v1\nkind: Secret\nmetadata: {name: ${name}, namespace: shop}\nstringData: {${key}: "${value}"}\n`

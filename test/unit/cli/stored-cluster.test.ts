@@ -1,4 +1,7 @@
-/** A running cluster is complete and stored. test/cluster/context.test.ts compares such answers with a real one. */
+/**
+ * A live cluster's objects are complete, and already in their stored form. test/cluster/context.test.ts checks such
+ * answers against a real cluster.
+ */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { createObjectNamer, openFileGroup } from '../../../server/src/cli/group.ts'

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
-import { projects } from '../project-questions.ts'
-import { type Files, folderWith, runIn, runWith } from './in-process.ts'
+import { type Files, folderWith, runIn, runWith } from '../../support/cli/in-process.ts'
+import { projects } from '../../support/project-questions.ts'
 
 const filesOf = (project: string) => fileURLToPath(projects.find(({ name }) => name === project)?.files ?? '')
 

@@ -5,8 +5,8 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { test } from 'vitest'
 import type { Diff } from '../../../server/src/api/diff.ts'
-import { ENVIRONMENT } from '../../cli/run-scenario.ts'
-import { folderWith, runIn } from './in-process.ts'
+import { folderWith, runIn } from '../../support/cli/in-process.ts'
+import { ENVIRONMENT } from '../../support/cli/run-scenario.ts'
 
 /** null removes a file. */
 type Changes = Record<string, string | { link: string } | null>

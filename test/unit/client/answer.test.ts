@@ -21,7 +21,7 @@ rules:
 
 const question = { request: 'get pods web-0 -n shop --as alice', uri: 'file:///a/my%20policy.yaml' }
 
-/** As the server says it, for as many requests as there are titles. */
+/** Builds a server response with one answer for each title. */
 function asked(...titles: string[]): Explained {
   const explanations = explain([{ uri: question.uri, text: POLICY }], question.request)
   const answers = titles.map(title => ({ title, explanations: explanations.map(one => ({ ...one, engine: 'Audit' })) }))

@@ -1,4 +1,4 @@
-/** The files in .vscode/ start what exists. */
+/** The launch configurations and tasks in .vscode/ refer to existing files and scripts. */
 import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
 import { test } from 'vitest'

@@ -16,7 +16,7 @@ const snippets = Object.entries(JSON.parse(readFileSync(file, 'utf8')) as Record
 
 const setIn = (text: string, by: number): string => text.replaceAll(/^(?=.)/gm, ' '.repeat(by))
 
-/** A policy around a rule or a peer, which lets pods look up names. */
+/** Wraps a rule or peer snippet in a policy that allows DNS. */
 function inPolicy(name: string, text: string): string {
   const isPeer = name.startsWith('Network peer')
   const section = text.startsWith('- to:') ? 'egress' : 'ingress'

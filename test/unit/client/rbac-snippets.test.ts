@@ -17,7 +17,7 @@ const snippets = Object.entries(JSON.parse(readFileSync(file, 'utf8')) as Record
 const HEAD = 'apiVersion: rbac.authorization.k8s.io/v1\n'
 const setIn = (text: string, by: number): string => text.replaceAll(/^(?=.)/gm, ' '.repeat(by))
 
-/** An object around a rule, a subject or an annotation. */
+/** Wraps a rule, subject or annotation snippet in a complete object. */
 function inObject(name: string, text: string): string {
   if (name.startsWith('RBAC rule')) return `${HEAD}kind: ClusterRole\nmetadata: {name: a}\nrules:\n${setIn(text, 2)}\n`
   if (name.startsWith('RBAC subject'))

@@ -1,4 +1,4 @@
-/** The texts that a snippet can become: its first choices, and each other choice in turn. */
+/** Expands a snippet with its default choices, and then with each other choice in turn. */
 export function textsOf(body: readonly string[]): string[] {
   const snippet = body.join('\n')
   const stops = [...snippet.matchAll(CHOICE)].map(match => optionsOf(match[1] ?? ''))

@@ -62,7 +62,7 @@ for (const [name, text, expected] of right) {
   })
 }
 
-/** What is said, as "line:from-to rule: message". */
+/** Invalid configurations with their expected problems, as "line:from-to rule: message". */
 const wrong: [name: string, text: string, said: string[], config?: Config][] = [
   [
     'a misspelt key',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
-import { applyFixes } from '../../fixture.ts'
+import { applyFixes } from '../../support/fixture.ts'
 
 const URI = 'file:///driver.yaml'
 const driver = (spec: string): string =>

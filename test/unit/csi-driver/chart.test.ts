@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { type CheckOptions, check, type Problem } from '../../../server/src/index.ts'
-import { applyFixes } from '../../fixture.ts'
+import { applyFixes } from '../../support/fixture.ts'
 
 const CHART = 'file:///charts/vault-csi/'
 const DRIVER = `${CHART}templates/csidriver.yaml`

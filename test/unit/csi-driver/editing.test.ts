@@ -10,7 +10,7 @@ import { explain } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { snapshotOf } from '../../snapshot.ts'
+import { snapshotOf } from '../../support/snapshot.ts'
 import { cursorIn } from '../editing/cursor.ts'
 
 const URI = 'file:///driver.yaml'

@@ -12,7 +12,10 @@ interface Case {
 
 const cases = table.cases as unknown as Case[]
 
-/** Left to us are the words of reasons; of block volumes nothing is said about republishing. */
+/**
+ * Returns the fields to compare with the table. The wording of reasons is ignored, and so is republishing for block
+ * volumes.
+ */
 function comparable(outcome: object, expect: Record<string, unknown>): Record<string, unknown> {
   const kept = Object.entries(outcome).filter(([key]) => key in expect && expect[key] !== null)
   return Object.fromEntries(kept.map(([key, value]) => [key, withoutReason(value)]))

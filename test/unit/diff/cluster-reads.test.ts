@@ -1,4 +1,7 @@
-/** What the rendering of a chart does not show: other results of reading the cluster, tests, and disguised documents. */
+/**
+ * Tests changes that rendering a chart does not reveal: other results of cluster lookups, test hooks, and disguised
+ * documents.
+ */
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { type FindDownload, openWorkspace } from '../../../server/src/index.ts'

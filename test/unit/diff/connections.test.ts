@@ -1,8 +1,8 @@
-/** How changed connections read. */
+/** Tests the wording of changed connections. */
 import { describe, expect, it } from 'vitest'
 import type { Diff } from '../../../server/src/api/diff.ts'
 import { buildDiffBlocks, formatDiffTotals, listDiffNotes } from '../../../server/src/output/diff/plan.ts'
-import { denyAll, manifest, workload } from '../allow/manifests.ts'
+import { denyAll, manifest, workload } from '../../support/allow-manifests.ts'
 import { diffAfter } from './project.ts'
 
 const policy = (place: string, labels: string, rules = '') =>

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, test } from 'vitest'
 import { type Diff, diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 
 type Files = Record<string, string>
 
@@ -207,7 +207,7 @@ test('a changed condition with more values than are tried is not compared', () =
   const toggles = Array.from({ length: 70 }, (_, i) => `(not .Values.off${i})`).join(' ')
   const before = { ...CHART, [ROLE]: role(SECRETS) }
   assert.deepEqual(summaryOf(compare(before, { [ROLE]: role(when(`and ${toggles}`, SECRETS)) })), [
-    `? ${ROLE}:6, for which no values were found that switch it on`,
+    `? ${ROLE}:6, for which no values were found that enable it`,
   ])
 })
 

@@ -6,7 +6,7 @@ import { diffEverything } from '../../../server/src/features/diff/diff.ts'
 import { type Diff, diff, type SourceText } from '../../../server/src/index.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const namespace = fc.constantFrom('shop', 'blog', 'wiki')

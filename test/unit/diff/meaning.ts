@@ -1,4 +1,4 @@
-/** What entries mean, however they are grouped. */
+/** Normalizes diff entries, so that they can be compared regardless of their grouping. */
 import type { ConnectionChange, ConnectionEnd, PermissionChange } from '../../../server/src/api/diff.ts'
 import type { PortRange } from '../../../server/src/api/explanation.ts'
 import { memoize } from '../../../server/src/base/memoize.ts'

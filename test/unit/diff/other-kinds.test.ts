@@ -1,7 +1,7 @@
 /** Changes of the policies for administrators and of Cilium, and the line that causes each. */
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { admin, cilium, manifest, podsWith, service, workload } from '../allow/manifests.ts'
+import { admin, cilium, manifest, podsWith, service, workload } from '../../support/allow-manifests.ts'
 import { diffAfter, linesOf } from './project.ts'
 
 const PODS = workload('shop/web') + workload('shop/db')

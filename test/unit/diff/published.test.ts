@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { it } from 'vitest'
 import type { ConnectionEnd, PortRange } from '../../../server/src/index.ts'
-import { findOutsideData } from '../../outside-data.ts'
+import { findOutsideData } from '../../support/outside-data.ts'
 import { type Connection, edgesOf, hasPort, isIn, PROTOCOLS } from './meaning.ts'
 import { diffAfter } from './project.ts'
 

@@ -1,4 +1,7 @@
-/** Gains that no new rule spells out: a further use of an account, an unknown role or value, and a rule with names. */
+/**
+ * Tests permissions that are gained indirectly: a new use of a service account, an unknown role or value, and a rule
+ * with resourceNames.
+ */
 import { describe, expect, it } from 'vitest'
 import { UNKNOWN_DANGER } from '../../../server/src/analyzers/granted-rule.ts'
 import { formatDiffTotals } from '../../../server/src/output/diff/plan.ts'

@@ -1,4 +1,7 @@
-/** In a diff, unknown is never harmless. And what is known stays quiet. test/cases/commands/gate has further cases. */
+/**
+ * `diff` never treats an unknown change as harmless, and does not report known harmless changes.
+ * test/cases/commands/gate has further cases.
+ */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { type FindDownload, openWorkspace } from '../../../server/src/index.ts'

@@ -22,9 +22,9 @@ import {
 import { storeCacheEntry } from '../../../server/src/node/download/store.ts'
 import { unpackChart } from '../../../server/src/node/download/unpack.ts'
 import { toSafeUrl, validateRemoteChart } from '../../../server/src/node/download/validate.ts'
-import { archiveOf, packageChart } from '../../chart-archive.ts'
-import { grant, helmRelease, kustomization } from '../../remote-manifests.ts'
-import { folderWith, runIn } from '../cli/in-process.ts'
+import { archiveOf, packageChart } from '../../support/chart-archive.ts'
+import { folderWith, runIn } from '../../support/cli/in-process.ts'
+import { grant, helmRelease, kustomization } from '../../support/remote-manifests.ts'
 
 const WEB: RemoteChart = { type: 'chart', repository: 'https://charts.example.com', name: 'web', version: '1.0.0' }
 const RELEASE = { 'web.yaml': helmRelease(WEB.repository, WEB.name, WEB.version) }

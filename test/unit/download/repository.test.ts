@@ -13,8 +13,8 @@ import { openDownloadCache } from '../../../server/src/node/download/cache.ts'
 import { type DownloadOptions, downloadRemoteSources } from '../../../server/src/node/download/download.ts'
 import { summarizeFailureReason } from '../../../server/src/node/download/failure-cause.ts'
 import { selectFilesForBuilds } from '../../../server/src/node/download/repository-files.ts'
-import { documents, grant } from '../../remote-manifests.ts'
-import { type Files, folderWith, runIn } from '../cli/in-process.ts'
+import { type Files, folderWith, runIn } from '../../support/cli/in-process.ts'
+import { documents, grant } from '../../support/remote-manifests.ts'
 
 const AUTHOR = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com']
 

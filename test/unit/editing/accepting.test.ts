@@ -5,9 +5,9 @@ import { parse } from 'yaml'
 import { guardedRoleExample } from '../../../server/src/analyzers/rbac/sdewan/examples.ts'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
 import { indentFollowingLines } from '../../../server/src/features/editor/completion/snippet.ts'
-import { seed } from '../../amount.ts'
-import { randomFrom } from '../../random.ts'
-import { withEdits } from '../ranges.ts'
+import { seed } from '../../support/amount.ts'
+import { randomFrom } from '../../support/random.ts'
+import { withEdits } from '../../support/ranges.ts'
 import { completions } from './completing.ts'
 
 const FOLDER = new URL('../../../examples/', import.meta.url)

@@ -4,12 +4,12 @@ import type { Completion } from '../../../server/src/features/editor/completion/
 import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
 import { cursorIn, policy } from './cursor.ts'
 
 export const URI = 'file:///policy.yaml'
 
-/** What is offered at the mark in a text, and the text without it. */
+/** Returns the completions at the cursor marker, and the text without the marker. */
 export function completions(marked: string, options: FeatureOptions = {}): { text: string; found: Completion[] } {
   const { text, position } = cursorIn(marked)
   const found = completeAtPosition(URI, parseStream(text), position, options)

@@ -1,6 +1,6 @@
 import type { Position } from '../../../server/src/api/text.ts'
 
-/** A text in which "|" marks the cursor; "‸" in texts that need their bars. */
+/** Extracts the cursor from a text. The marker is "|", or "‸" if the text contains literal "|" characters. */
 export function cursorIn(marked: string): { text: string; position: Position } {
   const mark = marked.includes('‸') ? '‸' : '|'
   const [before = '', ...after] = marked.split(mark)

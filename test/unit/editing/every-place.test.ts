@@ -4,9 +4,9 @@ import { describe, it } from 'vitest'
 import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import type { Node, ScalarNode } from '../../../server/src/yaml/tree.ts'
-import { seed } from '../../amount.ts'
-import { randomFrom } from '../../random.ts'
-import { withEdits } from '../ranges.ts'
+import { seed } from '../../support/amount.ts'
+import { randomFrom } from '../../support/random.ts'
+import { withEdits } from '../../support/ranges.ts'
 
 const URI = 'file:///policy.yaml'
 const FOLDER = new URL('../../fixtures/', import.meta.url)

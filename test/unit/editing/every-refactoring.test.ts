@@ -4,9 +4,9 @@ import { describe, it } from 'vitest'
 import { refactoringsAt } from '../../../server/src/features/editor/refactorings.ts'
 import { check, type TextEdit } from '../../../server/src/index.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { withoutDrawings } from '../../fixture.ts'
-import { snapshotOf } from '../../snapshot.ts'
-import { withEdits } from '../ranges.ts'
+import { withoutDrawings } from '../../support/fixture.ts'
+import { withEdits } from '../../support/ranges.ts'
+import { snapshotOf } from '../../support/snapshot.ts'
 
 const URI = 'file:///policy.yaml'
 const folder = new URL('../../fixtures/network-policy/', import.meta.url)
@@ -14,7 +14,7 @@ const texts = readdirSync(folder)
   .filter(name => !name.endsWith('.fixed.yaml'))
   .map(name => ({ name, text: withoutDrawings(readFileSync(new URL(name, folder), 'utf8')) }))
 
-/** Every rewriting of a text: by the line that it is offered at first. */
+/** Collects the edits of every refactoring in a file, at the first line that offers each. */
 function rewritings(text: string): Map<string, TextEdit[]> {
   const stream = parseStream(text)
   const snapshot = snapshotOf(stream.documents.map(document => ({ uri: URI, document })))

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { findFoldingRanges } from '../../../server/src/features/editor/folding.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 
-/** Lines as they are numbered in front; "2-4" is a range, "#" marks comments. */
+/** `folds` uses the line numbers in the comments: "2-4" is a folding range, and "#" marks a comment range. */
 const cases: { it: string; lines: string[]; folds: string[] }[] = [
   {
     it: 'rules, lists and comments fold',

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { hoverAt } from '../../../server/src/features/editor/hover.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { textIn } from '../ranges.ts'
+import { textIn } from '../../support/ranges.ts'
 import { cursorIn, policy } from './cursor.ts'
 
 export interface HoverCase {

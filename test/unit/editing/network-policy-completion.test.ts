@@ -3,8 +3,8 @@ import { describe, it } from 'vitest'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
 import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { snapshotOf } from '../../snapshot.ts'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
+import { snapshotOf } from '../../support/snapshot.ts'
 import { cursorIn } from './cursor.ts'
 
 const WORKSPACE = `apiVersion: v1

@@ -8,8 +8,8 @@ import { explain } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { snapshotOf } from '../../snapshot.ts'
-import { textIn } from '../ranges.ts'
+import { textIn } from '../../support/ranges.ts'
+import { snapshotOf } from '../../support/snapshot.ts'
 
 const URI = 'file:///policy.yaml'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
 import {
   binding,
   type Case,

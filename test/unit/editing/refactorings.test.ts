@@ -2,13 +2,13 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { refactoringsAt } from '../../../server/src/features/editor/refactorings.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { snapshotOf } from '../../snapshot.ts'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
+import { snapshotOf } from '../../support/snapshot.ts'
 import { cursorIn } from './cursor.ts'
 
 const URI = 'file:///policies.yaml'
 
-/** What is offered at the cursor, by title, with the text that it makes. The text's own documents are all there is. */
+/** Maps the title of each refactoring at the cursor to the resulting text. The workspace contains only this file. */
 function offered(marked: string): Map<string, string> {
   const { text, position } = cursorIn(marked)
   const stream = parseStream(text)

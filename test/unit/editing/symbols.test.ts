@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { type DocumentSymbolData, listDocumentSymbols } from '../../../server/src/features/editor/symbols.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { textIn } from '../ranges.ts'
+import { textIn } from '../../support/ranges.ts'
 import { policy } from './cursor.ts'
 
 const symbolsIn = (text: string): DocumentSymbolData[] => listDocumentSymbols('file:///policy.yaml', parseStream(text))
 
-/** One line a symbol, set in by its depth. */
+/** Formats one line per symbol, indented by its depth. */
 const contents = (symbols: readonly DocumentSymbolData[], depth = 0): string[] =>
   symbols.flatMap(({ name, children }) => [`${'  '.repeat(depth)}${name}`, ...contents(children, depth + 1)])
 

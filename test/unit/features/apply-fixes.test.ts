@@ -72,7 +72,7 @@ for (const { name, text, fixes, result, applied } of table) {
   })
 }
 
-/** A problem at each of the places, whose fix writes what `fixed` makes of the whole text. */
+/** Creates a problem at each offset. Its fix replaces the whole text with the result of `fixed`. */
 const problemsAt = (text: string, places: readonly number[], fixed: (at: number) => string): Problem[] =>
   places.flatMap(at => {
     const fixes = [fixOf([0, 0, text.length, fixed(at)])]

@@ -7,9 +7,9 @@ import { hasUnknownChanges } from '../../../server/src/objects/object.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
-import { readRecording } from '../../recordings.ts'
-import { BUILT_EXACTLY, MOVED_CHARTS, REJECTED, WITH_UNKNOWN_CHANGES } from './building.ts'
-import { type OverlayProject, recordingName } from './overlays.ts'
+import { BUILT_EXACTLY, MOVED_CHARTS, REJECTED, WITH_UNKNOWN_CHANGES } from '../../support/kustomize/building.ts'
+import { type OverlayProject, recordingName } from '../../support/kustomize/overlays.ts'
+import { readRecording } from '../../support/recordings.ts'
 
 interface Manifest {
   kind: string

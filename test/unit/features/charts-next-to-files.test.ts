@@ -4,7 +4,7 @@ import { explain } from '../../../server/src/index.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 
-/** The pods and the service account of a file, and a chart for others. */
+/** A plain file with pods and a service account, next to a chart for other workloads. */
 const FILES = {
   'shop.yaml': `apiVersion: v1
 kind: Pod

@@ -3,8 +3,8 @@ import { describe, it } from 'vitest'
 import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
 import { type CheckOptions, check } from '../../../server/src/index.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { admin, cilium, podsWith } from '../allow/manifests.ts'
-import { textIn, withEdits } from '../ranges.ts'
+import { admin, cilium, podsWith } from '../../support/allow-manifests.ts'
+import { textIn, withEdits } from '../../support/ranges.ts'
 
 const URI = 'file:///own.yaml'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { type CheckOptions, check } from '../../../server/src/index.ts'
-import { applyFixes } from '../../fixture.ts'
+import { applyFixes } from '../../support/fixture.ts'
 
 const problemsIn = (text: string, options?: CheckOptions) => check([{ uri: 'a.yaml', text }], options)
 const rulesIn = (text: string) => problemsIn(text).map(({ rule }) => rule)

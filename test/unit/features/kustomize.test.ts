@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check, explain, permissions, reach, whoMay } from '../../../server/src/index.ts'
 import { splitPageNotes } from '../../../server/src/output/connections/picture/notes.ts'
-import { isThorough } from '../../amount.ts'
+import { isThorough } from '../../support/amount.ts'
 
 /** The errors and warnings of the files, with the file and rule of each. */
 const worst = (files: Record<string, string>): string[] =>

@@ -1,12 +1,11 @@
-/** Answers about files that kustomizations take in are those about what the real kustomize builds from them. */
+/** Answers about a kustomization's source files must equal the answers about the real kustomize output. */
 
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { memoizeByObject } from '../../../server/src/base/memoize.ts'
 import { check, openWorkspace, type Problem, type SourceText } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { sampleOf } from '../../amount.ts'
-import { readRecording } from '../../recordings.ts'
+import { sampleOf } from '../../support/amount.ts'
 import {
   OPEN,
   type OverlayProject,
@@ -15,7 +14,8 @@ import {
   SHARED_WITH_ANOTHER,
   SUPPORTED,
   TWO_NAMESPACES,
-} from './overlays.ts'
+} from '../../support/kustomize/overlays.ts'
+import { readRecording } from '../../support/recordings.ts'
 
 const REQUESTS = ['system', 'prod'].flatMap(namespace =>
   ['manager', 'my-manager', 'my-manager-x'].flatMap(name => [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { filesOf } from '../../snapshot.ts'
+import { filesOf } from '../../support/snapshot.ts'
 
 const object = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`
 const files = filesOf([

@@ -6,9 +6,9 @@ import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { editedFile } from '../../../server/src/workspace/source-file.ts'
 import type { StreamDocument, YamlStream } from '../../../server/src/yaml/document.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { runsOf, seed } from '../../amount.ts'
-import { randomFrom } from '../../random.ts'
-import { editStream, streamText } from '../../stream.ts'
+import { runsOf, seed } from '../../support/amount.ts'
+import { randomFrom } from '../../support/random.ts'
+import { editStream, streamText } from '../../support/stream.ts'
 
 const policy = (name: string, namespace: string, app: string, ingress: string) =>
   `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: ${name}, namespace: ${namespace}}\nspec:\n  podSelector: {matchLabels: {app: ${app}}}\n  policyTypes: [Ingress]\n  ingress: ${ingress}\n`
@@ -19,7 +19,7 @@ const pod = (namespace: string, app: string) =>
 const APPS = ['web', 'api']
 const NAMESPACES = ['shop', 'db']
 
-/** Documents that change what is said about one another. */
+/** Documents that affect each other's results. */
 const DOCUMENTS = [
   ...NAMESPACES.flatMap(namespace => APPS.map(app => pod(namespace, app))),
   ...NAMESPACES.flatMap(namespace =>

@@ -1,9 +1,9 @@
-/** The three properties of the choice of targets, on random repositories with all sources. */
+/** Tests three properties of target selection, on random repositories with all types of sources. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { check, diff, explain, reach, type SourceText } from '../../../server/src/index.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 import {
   ADMIT_HTTP,
   ADMIT_TEAM,

@@ -1,4 +1,7 @@
-/** Answers without a target, notes about those that lose, and errors as evidence. */
+/**
+ * Tests target selection: answers without a target, notes about targets that were not selected, and pasted errors as
+ * evidence.
+ */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { allow, explain } from '../../../server/src/index.ts'

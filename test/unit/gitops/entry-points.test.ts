@@ -11,7 +11,7 @@ import { createSnapshot, type SnapshotSettings } from '../../../server/src/works
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
 import { isEnabled, isEntryPoint, type Target } from '../../../server/src/workspace/target.ts'
 import { displayText } from '../../../server/src/yaml/placeholder.ts'
-import { isThorough } from '../../amount.ts'
+import { isThorough } from '../../support/amount.ts'
 import {
   applicationSet,
   argo,

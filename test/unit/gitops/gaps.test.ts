@@ -17,7 +17,7 @@ const generating = (kind: string, rest = '') =>
 const EGRESS = generating('NetworkPolicy', ', data: {spec: {policyTypes: [Egress]}}')
 const CONNECTION = 'shop/web -> notes/db 80'
 
-/** The answer, or words of the gap that it depends on. */
+/** `expected` is the verdict, or a pattern for the gap (an unread source) that the verdict depends on. */
 const CASES: [title: string, objects: string[], request: string, expected: boolean | RegExp][] = [
   ['A chart can grant its accounts anything', [NOTES], `get nodes --as ${ACCOUNT}`, /HelmRelease notes\/notes/],
   ['And anyone something in its namespace', [NOTES], 'get pods -n notes --as ada', /HelmRelease/],

@@ -6,7 +6,7 @@ import { applicationSet, argo, binding, data, type Files, flux, object, open } f
 
 const APP = { 'apps/web/binding.yaml': binding() }
 
-/** Those of the namespaces in which ada may read pods. */
+/** Returns the namespaces in which the user ada can read pods. */
 function allowedNamespaces(files: Files, namespaces: readonly string[]): string[] {
   const workspace = open(files)
   return namespaces.filter(namespace =>

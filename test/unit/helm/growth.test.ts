@@ -1,10 +1,13 @@
-/** The work of a template's function is at most proportional to the steps that it is charged. */
+/**
+ * The running time of a template function is at most proportional to the steps that it deducts from the rendering
+ * budget.
+ */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, test } from 'vitest'
 import { containsText, splitAtSeparator } from '../../../server/src/helm/text-search.ts'
-import { assertLinearGrowth } from '../../growth.ts'
-import { open, shop } from './charts.ts'
+import { assertLinearGrowth } from '../../support/growth.ts'
+import { open, shop } from '../../support/helm/charts.ts'
 
 function reasonsOf(template: string): string {
   const { gaps } = open(shop({ 'templates/a.yaml': template, 'long.txt': 'a'.repeat(1_000_000) })).render()

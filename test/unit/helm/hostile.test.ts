@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { gzipSync } from 'fflate'
 import { test } from 'vitest'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
-import { chartYaml, open, shop, type Texts } from './charts.ts'
+import { chartYaml, open, shop, type Texts } from '../../support/helm/charts.ts'
 
 const STEPS = /too many steps/
 const DEEP = /too large or nested too deeply/

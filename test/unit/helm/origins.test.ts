@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { Origin } from '../../../server/src/helm/types.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
-import { chartYaml, open, pack, shop } from './charts.ts'
+import { chartYaml, open, pack, shop } from '../../support/helm/charts.ts'
 
 const FILES = shop({
   'values.yaml':

@@ -1,11 +1,11 @@
-/** A search is not charged for work that it cannot do. */
+/** A search does not deduct steps from the rendering budget for work that it cannot do. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { RE2JS } from 're2js'
 import { test } from 'vitest'
 import { findPatternMatches } from '../../../server/src/helm/pattern.ts'
 import { compilePatternProgram } from '../../../server/src/helm/pattern-program.ts'
-import { open, shop } from './charts.ts'
+import { open, shop } from '../../support/helm/charts.ts'
 
 function printedBy(template: string): string | undefined {
   const { gaps, outputs } = open(shop({ 'templates/a.yaml': template })).render()

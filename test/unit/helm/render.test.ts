@@ -16,9 +16,9 @@ import {
   shop,
   type Texts,
   tarEntry,
-} from './charts.ts'
-import { FUNCTIONS, LANGUAGE } from './expressions.ts'
-import { INSTALLATIONS } from './installations.ts'
+} from '../../support/helm/charts.ts'
+import { FUNCTIONS, LANGUAGE } from '../../support/helm/expressions.ts'
+import { INSTALLATIONS } from '../../support/helm/installations.ts'
 
 const objectsOf = ({ outputs }: Rendering) => objectsIn(outputs.map(({ text }) => text))
 

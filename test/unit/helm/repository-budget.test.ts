@@ -5,7 +5,7 @@ import { test } from 'vitest'
 import type { SourceText } from '../../../server/src/api/text.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { openWorkspace } from '../../../server/src/index.ts'
-import { chartYaml, pack } from './charts.ts'
+import { chartYaml, pack } from '../../support/helm/charts.ts'
 
 const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web}\n'
 

@@ -19,7 +19,7 @@ ${flags}  extraVolumes:
 `,
 })
 
-/** The steps about where an event ends up. */
+/** Returns the trace steps that say where an audit event is sent. */
 const destinations = (flags: string, request = 'get pods --as alice') =>
   explain([policy, serverWith(flags)], request).flatMap(({ trace }) =>
     trace.flatMap(({ uri, reason }) => (uri === policy.uri ? [] : [reason])),

@@ -4,9 +4,9 @@ import { refactoringsAt } from '../../../server/src/features/editor/refactorings
 import { check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { withEdits } from '../../support/ranges.ts'
 import { cursorIn } from '../editing/cursor.ts'
 import { testHovers } from '../editing/hovering.ts'
-import { withEdits } from '../ranges.ts'
 
 const pod = (words: string): string => `apiVersion: v1
 kind: Pod

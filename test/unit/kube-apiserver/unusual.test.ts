@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
 
 const pod = (command: string, more = '') => `apiVersion: v1
 kind: Pod

@@ -3,9 +3,9 @@ import fc from 'fast-check'
 import { it } from 'vitest'
 import { type Cidr, parseCidr } from '../../../server/src/kubernetes/cidr.ts'
 import { containsCidr, createCidrSet } from '../../../server/src/kubernetes/cidr-set.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 
-/** Few addresses and short differences, so that many networks contain each other. */
+/** A small range of addresses and prefix lengths, so that many networks contain each other. */
 const network = fc
   .tuple(fc.constantFrom('10.0.0.', '::'), fc.nat(15), fc.integer({ min: 0, max: 6 }))
   .map(([start, address, wider]) => parseCidr(`${start}${address}/${(start === '::' ? 128 : 32) - wider}`) as Cidr)

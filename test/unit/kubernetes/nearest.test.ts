@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { editDistance, findNearestWord } from '../../../server/src/kubernetes/nearest.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 
 const fields = ['level', 'users', 'userGroups', 'verbs', 'resources', 'namespaces', 'nonResourceURLs', 'omitStages']
 const rows: [word: string, candidates: string[], expected: string | undefined][] = [
@@ -34,7 +34,7 @@ test('of two equally near words the first wins', () => {
   assert.equal(findNearestWord('post', ['most', 'host']), 'most')
 })
 
-/** The whole matrix, without the bound's short cuts. */
+/** A reference implementation of the edit distance, which fills the whole matrix without early exits. */
 function plainDistance(a: string, b: string): number {
   const d = Array.from({ length: a.length + 1 }, (_, i) => Array.from({ length: b.length + 1 }, (_, j) => i + j))
   const at = (i: number, j: number) => d[i]?.[j] ?? Number.NaN

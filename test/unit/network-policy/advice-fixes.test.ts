@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
 
 const checkAll = (texts: Parameters<typeof check>[0]) => check(texts, { presets: PRESETS })
 
@@ -100,7 +100,7 @@ const none: Omit<Case, 'title' | 'after'>[] = [
   },
 ]
 
-/** What is offered for the first text by a rule. */
+/** Returns the fixes that a rule offers for the first file. */
 function offered({ rule, texts }: Pick<Case, 'rule' | 'texts'>) {
   const problems = checkAll(texts.map((text, i) => ({ uri: `file:///${i}.yaml`, text })))
   const found = problems.filter(problem => problem.rule === rule && problem.uri === 'file:///0.yaml')

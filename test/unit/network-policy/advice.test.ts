@@ -25,7 +25,7 @@ kind: Pod
 metadata: { name: ${app}, namespace: ${namespace}, labels: { app: ${app} } }
 `
 
-/** Every text is a file of its own. */
+/** Checks each text as a separate file, and summarizes the problems. */
 const told = (...texts: string[]): string[] =>
   checkAll(texts.map((text, i) => ({ uri: `file:///${i}.yaml`, text }))).map(({ uri, severity, rule }) =>
     [uri.slice('file:///'.length), severity, rule].join(' '),

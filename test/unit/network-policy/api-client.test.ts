@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
 import { assertAnswers, networkPolicy, pod } from './policy-texts.ts'
 
 const object = (apiVersion: string, kind: string, fields: string, name = 'web') =>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check, type Problem } from '../../../server/src/index.ts'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
 import { assertAnswers } from './policy-texts.ts'
 
 const object = (apiVersion: string, kind: string, name: string, fields: string, namespace = 'shop') =>

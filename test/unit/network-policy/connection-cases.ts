@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import type { Connection, ConnectionOutcome, Explanation } from '../../../server/src/index.ts'
 import { openWorkspace } from '../../../server/src/index.ts'
 
-/** Manifests, and what is known of connections between their pods. */
+/** Test cases that consist of manifests and the expected connections between their pods. */
 /** The tables were computed with kubectl's default namespace. Some have host bits in a CIDR, which later versions reject. */
 export const TABLE_OPTIONS = { namespace: 'default', kubernetesVersion: '1.32' }
 

@@ -1,8 +1,8 @@
 /** The conditions under which a part that matches nothing is a warning, and the rule that a denial names. */
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
+import { withEdits } from '../../support/ranges.ts'
 import { type Files, helmRelease, join, object, open } from '../gitops/files.ts'
-import { withEdits } from '../ranges.ts'
 
 const inShop = (apiVersion: string, kind: string, name: string, spec: string) =>
   object(apiVersion, kind, name, `spec: ${spec}`, 'namespace: shop')

@@ -46,7 +46,7 @@ function end(text: string) {
   return from
 }
 
-/** An end as it is written, whose pods it is, and whether it is one pod of them. */
+/** Each row has an endpoint as written in a request, its workload, and whether it names a single pod. */
 const ENDS: [text: string, of: string | undefined, one: boolean][] = [
   ['shop/debug', 'debug', true],
   ['shop/web', 'web', false],

@@ -3,9 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { check } from '../../../server/src/index.ts'
-import { findOutsideData } from '../../outside-data.ts'
+import { findOutsideData } from '../../support/outside-data.ts'
 
-/** Every warning about them was looked at, and is right. What is less grave may become more or fewer. */
+/**
+ * The expected warnings for the public manifests, each verified by hand. Counts of lower severities are allowed to
+ * change.
+ */
 const WARNINGS = {
   'netpol/dns-blocked': 2,
   'netpol/empty-list': 1,

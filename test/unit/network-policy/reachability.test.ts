@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { findOutsideData } from '../../outside-data.ts'
+import { findOutsideData } from '../../support/outside-data.ts'
 import { answererOf, assertOutcome, type CaseSet } from './connection-cases.ts'
 
-/** Restated from the tests of others, or written for this project; the public manifests stay outside of the project. */
+/**
+ * Cases adapted from other projects' tests, or written for this project. The public manifests are kept outside of the
+ * repository.
+ */
 const own = new URL('../../cases/network-policy/reachability/', import.meta.url)
 
 const setsIn = (folder: URL): CaseSet[] =>

@@ -10,7 +10,7 @@ metadata:
   namespace: shop
 `
 
-/** The rest of an object, what is underlined in it, what is said, and what preferred fixes make of it. */
+/** An object's body, with the expected underlined texts, messages, and result of the preferred fixes. */
 interface Row {
   when: string
   text: string

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { check, reach } from '../../../server/src/index.ts'
 import { formatReach } from '../../../server/src/output/connections/formats.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
 
 const checkAll = (texts: Parameters<typeof check>[0]) => check(texts, { presets: PRESETS })
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { answererOf, assertOutcome, type CaseSet, type ConnectionCase } from './connection-cases.ts'
 
-/** What the pages about NetworkPolicy say, one idea a scenario. */
+/** Each scenario tests one documented behavior of NetworkPolicies. */
 const folder = new URL('../../cases/network-policy/scenarios/', import.meta.url)
 const sets: (CaseSet & { title: string; undefinedCases: ConnectionCase[] })[] = JSON.parse(
   readFileSync(new URL('cases.json', folder), 'utf8'),

@@ -1,4 +1,7 @@
-/** Connections that policies see differently than they are asked: those of kube-apiserver, and those in an ambient mesh. */
+/**
+ * Tests connections that reach policies in another form than the query states: traffic of kube-apiserver, and traffic
+ * in an ambient mesh.
+ */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { check, explain, reach } from '../../../server/src/index.ts'

@@ -6,7 +6,7 @@ import type { PolicyRule } from '../../../server/src/analyzers/rbac/model.ts'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
 import { type ApiRequest, check } from '../../../server/src/index.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 
 const some = (...texts: string[]) => fc.subarray(texts, { minLength: 1, maxLength: Math.min(texts.length, 3) })
 

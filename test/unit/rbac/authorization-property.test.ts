@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { type ApiRequest, explain } from '../../../server/src/index.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 import {
   type Binding,
   binding,
@@ -15,7 +15,7 @@ import {
   type Subject,
 } from './random-roles.ts'
 
-/** A second opinion: the same rules, written down once more over plain objects, without an index. */
+/** An independent reference implementation of rule matching, on plain objects and without an index. */
 function ruleAllows(one: Rule, asked: ApiRequest): boolean {
   if (!one.verbs.includes('*') && !one.verbs.includes(asked.verb)) return false
   if (asked.resource === undefined) {

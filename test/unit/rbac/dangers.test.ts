@@ -15,7 +15,7 @@ function isAt(text: string, line: number, { document, path }: { document: number
   return lineOf(node.range[0]) <= line && line <= lineOf(node.range[1] - 1)
 }
 
-/** A reviewer signs these because of who has the permission, which files do not state. */
+/** A reviewer would approve these cases because of who receives the permission, which the files do not reveal. */
 const INTENDED = ['csi-provisioner', 'team-edits-own-namespace']
 
 const isGrave = ({ severity }: { severity: string }): boolean => severity === 'warning' || severity === 'error'

@@ -7,7 +7,7 @@ import { formatRequestLine } from '../../../server/src/request/request-line.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { snapshotOf } from '../../snapshot.ts'
+import { snapshotOf } from '../../support/snapshot.ts'
 import { cursorIn } from '../editing/cursor.ts'
 
 const URI = 'file:///roles.yaml'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { check, type Problem } from '../../../server/src/index.ts'
-import { applyFixes } from '../../fixture.ts'
+import { applyFixes } from '../../support/fixture.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: bot, namespace: shop}'

@@ -1,8 +1,8 @@
-/** Repetitions grant nothing new, and the work for them grows linearly. */
+/** Duplicate entries grant nothing new, and processing them takes linear time. */
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { check, diff, explain, permissions } from '../../../server/src/index.ts'
-import { assertLinearGrowth } from '../../growth.ts'
+import { assertLinearGrowth } from '../../support/growth.ts'
 import { sourcesOf } from '../diff/project.ts'
 
 const HEADER = '---\napiVersion: rbac.authorization.k8s.io/v1\n'

@@ -39,7 +39,7 @@ metadata:
 
 const texts = [roles, object('web', 'app-intent'), object('vpn', 'basic')]
 
-/** What the webhook says about each request that is for it. */
+/** Returns the webhook's decision for each request that it handles. */
 const webhook = (request: Parameters<typeof explain>[1], from = texts): string[] =>
   explain(from, request).flatMap(answer =>
     answer.kind === 'rbac' && answer.outcome.bucketPermission ? [answer.outcome.bucketPermission.by] : [],

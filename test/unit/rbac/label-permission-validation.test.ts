@@ -26,8 +26,8 @@ const table: { validation: Validation[] } = JSON.parse(
 )
 
 /**
- * The table has a code for each check. These are their rules, with the words that tell the message of a check from the
- * others of its rule.
+ * Maps each check code in the table to its rule, and to a pattern that distinguishes its message from the rule's other
+ * messages.
  */
 const CHECKS: Readonly<Record<string, [rule: string, message: RegExp]>> = {
   'invalid-json': ['invalid', /JSON is invalid/],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { check } from '../../../server/src/index.ts'
-import { withEdits } from '../ranges.ts'
+import { withEdits } from '../../support/ranges.ts'
 
 const role = (resource: string): string => `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
 import { check, type Problem, type SourceText } from '../../../server/src/index.ts'
 
-/** A whole object, what is underlined in it, what is said first, and what preferred fixes make of it. */
+/** An object, with the expected underlined texts, first message, and result of the preferred fixes. */
 interface Row {
   when: string
   text: string

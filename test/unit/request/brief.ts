@@ -3,7 +3,7 @@ import { formatRequest } from '../../../server/src/request/format-request.ts'
 import type { RequestFiles } from '../../../server/src/request/kubectl/objects.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 
-/** What a text is read as: one line a request (without "by any user"), or "offset: message". */
+/** Parses a text, and returns one line per request (without "by any user"), or "offset: message" for an error. */
 export function brief(text: string, files?: RequestFiles): string[] {
   const parsed = parseRequest(text, files)
   if ('problem' in parsed) return [`${parsed.problem.offset}: ${parsed.problem.message}`]

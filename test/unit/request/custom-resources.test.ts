@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { filesOf } from '../../snapshot.ts'
+import { filesOf } from '../../support/snapshot.ts'
 import { brief } from './brief.ts'
 
 const files = filesOf([

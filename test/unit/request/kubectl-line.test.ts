@@ -5,7 +5,9 @@ import { brief } from './brief.ts'
 
 const DEPLOYMENT = 'deployments.apps web in default'
 
-/** What the table of real commands does not contain. The main request has a star if it is not the first one. */
+/**
+ * Command lines that the table of real commands does not cover. A star marks the main request if it is not the first.
+ */
 const rows: [line: string, requests: string[]][] = [
   ['-n shop get pods', ['list pods in shop']],
   ['--namespace=shop -A get pods', ['list pods in all namespaces']],

@@ -21,7 +21,7 @@ const texts = [
   { uri: 'n.yaml', text: NETWORK },
 ]
 
-/** What a caller without types may give, by the number of explanations. */
+/** Arguments that an untyped JavaScript caller may pass, with the expected number of explanations. */
 const rows: [request: unknown, explanations: number][] = [
   [null, 0],
   [undefined, 0],

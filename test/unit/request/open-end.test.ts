@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { openWorkspace } from '../../../server/src/index.ts'
-import { denyAll, manifest, service, workload } from '../allow/manifests.ts'
+import { denyAll, manifest, service, workload } from '../../support/allow-manifests.ts'
 
 /** The assumption of the answer, or why there is no answer. */
 function explain(text: string, error: string): string {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 
 const WORDS = [
   ...['kubectl', 'get', 'list', 'GET', '/api/v1/pods', 'pods', 'pods/log', 'deploy/web', 'as', 'in', 'groups', 'alice'],

@@ -6,7 +6,7 @@ import type { ApiRequest } from '../../../server/src/api/request.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { formatRequestLine } from '../../../server/src/request/request-line.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 
 const dev = { user: 'alice', groups: ['dev', 'system:authenticated'] }
 const rows: [request: ApiRequest, line: string][] = [

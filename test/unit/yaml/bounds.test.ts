@@ -50,7 +50,7 @@ test('a faulty text of many lines has a bounded number of problems', () => {
   assert.equal(parseDocument('- *\n'.repeat(20_000)).problems.length, 100)
 })
 
-/** Each of these would take minutes if the reading were not in proportion to the text. */
+/** Each of these inputs would take minutes if parsing were not linear. */
 const garbage: Record<string, string> = {
   'opening braces of templates': '{{'.repeat(100_000),
   'template parts on one line': '{{ a }} x '.repeat(20_000),

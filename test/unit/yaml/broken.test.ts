@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { outline } from './support/outline.ts'
 
-/** `problems`: the text that each of them points at. */
+/** `problems` lists the underlined text of each expected problem. */
 const texts: { when: string; text: string; tree: string; problems: string[] }[] = [
   { when: 'a key without its colon', text: 'a: 1\nver\nb: 2\n', tree: '{a: 1, ver: null, b: 2}', problems: ['ver'] },
   {

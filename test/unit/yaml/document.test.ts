@@ -5,7 +5,9 @@ import type { Node } from '../../../server/src/yaml/tree.ts'
 
 type Parts = (string | Parts)[]
 
-/** What the spans of a tree cover: of an entry its key and value, of an item the whole of it. */
+/**
+ * Returns the source text that each span of a tree covers: the key and value of a mapping entry, or a whole list item.
+ */
 function parts(text: string, node: Node): string | Parts {
   const cover = ({ start, end }: { start: number; end: number }): string => text.slice(start, end)
   if (node.type === 'mapping') return node.entries.map(entry => [cover(entry.key), parts(text, entry.value)])

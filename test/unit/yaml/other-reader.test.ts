@@ -4,7 +4,10 @@ import { describe, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { yamlToJson } from '../../../server/src/index.ts'
 
-/** The `yaml` package knows nothing of go-yaml; on ordinary manifests both have to read the same. */
+/**
+ * The `yaml` package is independent of go-yaml, which our parser mirrors. Both parsers must agree on ordinary
+ * manifests.
+ */
 const folders = [
   '../../../examples/audit-policies/',
   '../../../examples/network-policies/',

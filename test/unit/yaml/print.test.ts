@@ -5,7 +5,7 @@ import type { Json } from '../../../server/src/yaml/change.ts'
 import { addDocumentsAfter } from '../../../server/src/yaml/edit/new-document.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
-import { runsOf } from '../../amount.ts'
+import { runsOf } from '../../support/amount.ts'
 
 const printedAfter = (text: string, object: { [key: string]: Json }): string =>
   addDocumentsAfter(parseDocument(text), [object])[0]?.newText.replace('---\n', '') ?? ''

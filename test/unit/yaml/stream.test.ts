@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import { test } from 'vitest'
 import { rangeOfSpan } from '../../../server/src/yaml/lines.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { runsOf } from '../../amount.ts'
-import { editStream, streamText } from '../../stream.ts'
+import { runsOf } from '../../support/amount.ts'
+import { editStream, streamText } from '../../support/stream.ts'
 
 const texts = (text: string): string[] => parseStream(text).documents.map(({ document }) => document.text)
 

@@ -1,7 +1,7 @@
 /**
- * What audit policies and roles have in common: lists of API groups, resources, verbs, URLs and users. The `lists.ts` of
- * both analyzers returns them in this one form, with the differences as values, so that each check (`checks/`) and each
- * hover (`editor/`) exists once.
+ * A common model for the lists that both audit policies and roles have: API groups, resources, verbs, URLs and users.
+ * Each analyzer's `lists.ts` adapts its objects to this model, so that the checks (`checks/`) and hovers (`editor/`)
+ * are shared.
  */
 import type { GroupResource } from '../../kubernetes/resource-table.ts'
 import type { Minor } from '../../kubernetes/version.ts'
@@ -48,7 +48,9 @@ export interface ResourceList {
   verbs: readonly string[]
   /** Resources whose mistakes another rule reports. */
   reported?: ReadonlySet<string>
-  /** Whether another list already does for a resource what this one was meant to do, for this share of its verbs. */
+  /**
+   * Checks whether another list already covers the resource, for at least the fraction `share` of this list's verbs.
+   */
   isCovered?(group: string, resource: string, share?: number): boolean
   /** The fix that moves resources to the groups that have them. */
   moveTo(moves: readonly CorrectedResource[]): FixPlan[]
@@ -66,7 +68,7 @@ export interface Identity {
 /** A list in which an item can repeat another one. */
 export interface Repeatable {
   path: Path
-  /** Strings as written. For mappings, texts that are equal if their effect is. */
+  /** Strings as written. A mapping is serialized so that equivalent mappings give the same string. */
   items: readonly string[]
   /** What an item is called if it is a mapping. */
   of?: 'entry' | 'subject'
@@ -100,7 +102,10 @@ const WORDS: Record<ListKind, Record<string, string>> = {
   rbac: { matches: 'grants', list: 'rule', patterns: '"*", "*/status"' },
 }
 
-/** Defines a check that the rules of both kinds can list, each with its words and its lists. */
+/**
+ * Defines a check that audit and RBAC lint rules share. The returned factory binds it to one analyzer's wording and
+ * list adapter.
+ */
 export const defineListCheck =
   <MessageId extends string>(definition: CheckDefinition<AccessLists, MessageId>) =>
   <Model>(kind: ListKind, listsOf: (model: Model, minor: Minor) => AccessLists): Check<Model> => {

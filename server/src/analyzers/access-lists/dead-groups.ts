@@ -33,7 +33,7 @@ export const servedGroupsOfList = (
   minor: Minor,
 ): string[] => groups.filter(group => !faultOf(group, resources) && !findGroupAbsence(group, minor))
 
-/** The groups that are probably meant by those that cannot exist. */
+/** Returns the suggested corrections for the list's invalid API groups. */
 export const suggestIntendedGroups = ({ groups, resources }: Pick<ResourceList, 'groups' | 'resources'>): string[] =>
   groups.flatMap(group => faultOf(group, resources)?.suggestion ?? [])
 
@@ -42,15 +42,18 @@ function faultOf(group: string, resources: readonly string[]): Pick<DeadGroup, '
   if (describeRequestlessGroup(group) !== undefined) return { why: 'without-resources', suggestion: undefined }
   if (isDns1123Subdomain(group)) {
     const fault = findGroupFault(group, resources)
-    return fault && { why: fault.fault, suggestion: likely(group, fault.suggestion) }
+    return fault && { why: fault.fault, suggestion: refineGroupSuggestion(group, fault.suggestion) }
   }
   if (group.includes('*')) return { why: 'pattern', suggestion: undefined }
-  const suggestion = likely(group, nearestGroup(group, resources))
+  const suggestion = refineGroupSuggestion(group, nearestGroup(group, resources))
   return { why: group.includes('/') ? 'versioned' : 'unknown', suggestion }
 }
 
-/** A well-known custom resource with the same plural is little evidence: "shop.example.com/v1" is "shop.example.com". */
-function likely(group: string, suggestion: string | undefined): string | undefined {
+/**
+ * Filters a suggested third-party group, because a shared plural is weak evidence. The written name takes precedence:
+ * "shop.example.com/v1" becomes "shop.example.com".
+ */
+function refineGroupSuggestion(group: string, suggestion: string | undefined): string | undefined {
   if (suggestion === undefined || isBuiltInGroup(suggestion)) return suggestion
   const base = group.split('/').find(part => part.includes('.') && isDns1123Subdomain(part))
   return base !== undefined && base !== group

@@ -7,7 +7,10 @@ export interface DeadPattern {
   instead: readonly string[]
 }
 
-/** `live` is the form of the patterns that can match. */
+/**
+ * Explains why a `resources` entry can match no request, and suggests replacements. Returns undefined if it matches
+ * `live`, the syntax of valid entries.
+ */
 export function diagnoseDeadPattern(pattern: string, live: RegExp): DeadPattern | undefined {
   const isLive = (text: string): boolean => live.test(text)
   if (isLive(pattern)) return undefined

@@ -17,8 +17,8 @@ export interface FaultyItem<List extends ResourceList = ResourceList, Fault = Re
 
 type ResourceFaultType = ResourceFault['fault']
 
-/** The order in which causes from several groups are preferred: the one closest to the written text first. */
-const TELLING: readonly ResourceFaultType[] = [
+/** The precedence of faults if an item fails in several groups. The fault closest to the written text comes first. */
+const FAULT_PRECEDENCE: readonly ResourceFaultType[] = [
   'word',
   'subresource',
   'not-served',
@@ -28,8 +28,9 @@ const TELLING: readonly ResourceFaultType[] = [
 ]
 
 /**
- * Only items that are wrong themselves. Wrong groups and patterns have their own checks. Without a group that exists, the
- * items are those of the intended one, so that all mistakes of an entry are reported at once.
+ * Finds the `resources` entries that none of their list's API groups has. Invalid groups and patterns have their own
+ * checks. If no listed group exists, entries are checked against the suggested group, so that all mistakes are reported
+ * at once.
  */
 export function findFaultyResources<List extends ResourceList>(
   { resources, live }: AccessLists<List>,
@@ -49,13 +50,13 @@ export function findFaultyResources<List extends ResourceList>(
   })
 }
 
-/** The item is correct if one of the groups has it. */
+/** Returns the item's fault with the highest precedence, or undefined if any of the groups has the item. */
 function faultOf(item: string, groups: readonly ((item: string) => ResourceFault | undefined)[]) {
   let worst: ResourceFault | undefined
   for (const faultIn of groups) {
     const fault = faultIn(item)
     if (!fault) return undefined
-    if (!worst || TELLING.indexOf(fault.fault) < TELLING.indexOf(worst.fault)) worst = fault
+    if (!worst || FAULT_PRECEDENCE.indexOf(fault.fault) < FAULT_PRECEDENCE.indexOf(worst.fault)) worst = fault
   }
   return worst
 }

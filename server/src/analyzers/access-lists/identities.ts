@@ -53,7 +53,7 @@ function mistakeInUsers(entry: string): IdentityMistake | undefined {
   return misspelt(entry, USERS_EVERYWHERE, user)
 }
 
-/** Users whose names start like this have a name of their own after it. All of them are in the group. */
+/** User name prefixes that need a name after them, each with the group of these users and the full form. */
 const NAMED_USERS = new Map([
   ['system:node', { group: 'system:nodes', form: 'system:node:NODE' }],
   ['system:bootstrap', { group: 'system:bootstrappers', form: 'system:bootstrap:TOKEN-ID' }],
@@ -99,11 +99,11 @@ const isAccount = ([namespace = '', name = '', ...more]: readonly string[]): boo
   more.length === 0 && isDns1123Label(namespace) && isDns1123Subdomain(name)
 
 /** The part after "system:" in the names that every cluster has. */
-const everywhere = (list: readonly WellKnownName[]): ReadonlySet<string> =>
+const listStandardNames = (list: readonly WellKnownName[]): ReadonlySet<string> =>
   new Set(ownNames(list.filter(({ vendor }) => vendor === undefined)).map(name => name.slice(SYSTEM.length)))
 
-const USERS_EVERYWHERE = everywhere(wellKnownUsers)
-const GROUPS_EVERYWHERE = everywhere(wellKnownGroups)
+const USERS_EVERYWHERE = listStandardNames(wellKnownUsers)
+const GROUPS_EVERYWHERE = listStandardNames(wellKnownGroups)
 
 /** A typo in one of Kubernetes' own names; names of cloud providers do not exist in other clusters. */
 function misspelt(

@@ -28,7 +28,9 @@ const WILDCARDS = new Set(['*', 'all', 'any'])
 /** Checked by authorizers or admission plugins, but never the verb of a request. */
 const OF_PERMISSIONS = new Set(['approve', 'attest', 'bind', 'connect', 'escalate', 'impersonate', 'sign', 'use'])
 
-/** Expects a verb for which `isKnown` is false. */
+/**
+ * Explains why no request has this verb, and suggests the intended verbs. Expects a verb for which `isKnown` is false.
+ */
 export function diagnoseVerbMistake(
   verb: string,
   requests: RequestKind,
@@ -104,5 +106,5 @@ const FOR_URLS = new Map<string, readonly string[]>([
 /** The verbs of resource requests for a lowercase word: "apply" is create and patch. */
 const suggestVerbs = (word: string): VerbMeaning | undefined => FOR_OBJECTS.get(word)
 
-/** The same for non-resource requests. */
+/** Maps a resource verb to the HTTP methods of non-resource requests: "list" is get. */
 const suggestUrlVerbs = (word: string): readonly string[] | undefined => FOR_URLS.get(word)

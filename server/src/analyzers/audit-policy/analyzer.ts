@@ -1,7 +1,8 @@
 /**
- * Audit policies. `loading/` has everything that kube-apiserver rejects, and `evaluate/` is the only code that decides
- * which rule matches a request; `trace/` puts that into words. `compare/` finds the requests that reach a rule, and
- * `coverage/` asks about a fixed list of operations. A policy is not applied to a cluster, so each answers on its own.
+ * The analyzer for audit policies. `loading/` finds the errors that make kube-apiserver reject a file. `evaluate/`
+ * decides which rule matches a request, and `trace/` explains that decision. `compare/` searches for the requests that
+ * reach a rule, and `coverage/` checks whether a fixed list of operations is logged. A policy is a configuration file,
+ * not a cluster object, so each policy is evaluated separately.
  */
 import { completedTask, flatMapTask } from '../../base/task.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
@@ -29,7 +30,7 @@ export default defineAnalyzer<AuditPolicy>({
   kinds: ['Policy'],
   detection: {
     words: ['level'],
-    looksLike,
+    looksLike: looksLikeAuditPolicy,
   },
   rules,
   editing,
@@ -61,8 +62,8 @@ export default defineAnalyzer<AuditPolicy>({
   },
 })
 
-/** `rules[].level`, which no other kind of Kubernetes has. */
-function looksLike(root: MappingNode): boolean {
+/** Recognizes an audit policy by `rules[].level`, a field that no other Kubernetes kind has. */
+function looksLikeAuditPolicy(root: MappingNode): boolean {
   const rules = deref(fieldsOf(root).get('rules')?.value)
   if (rules?.type !== 'sequence') return false
   return rules.items.some(item => {

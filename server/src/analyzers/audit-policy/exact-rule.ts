@@ -6,7 +6,10 @@ import { normalizeRequest } from '../../request/normalize.ts'
 import { DEFAULT_USER } from '../../request/user.ts'
 import type { AuditRule } from './model.ts'
 
-/** The rule for one request. Without a user, a namespace or a name, a request means all of them. */
+/**
+ * Builds the narrowest rule that matches the request. If the request has no user, namespace or name, the rule matches
+ * any.
+ */
 export function buildExactAuditRule(request: ApiRequest, level: AuditLevel): AuditRule {
   const { user, groups, verb, resourceRequest, apiGroup, resource, subresource, namespace, name, path } =
     normalizeRequest(request)

@@ -18,10 +18,10 @@ import type { AuditPolicy, AuditRule } from './model.ts'
 import { buildDecidingRuleStep, buildUnmatchedRuleStep, buildUnreachedRuleSteps } from './trace/steps.ts'
 
 /**
- * Which rule decides for a request, and why the rules before it do not: a step for each of them, and one for all rules
- * after it. A rule that fails only one condition, a near miss, has a step for each of its conditions. If the result
- * depends on a template, the outcome is that of the first rule that certainly matches. `rejection` is why
- * kube-apiserver does not start with the policy, if it does not.
+ * Explains which rule decides a request. The trace has a step for each earlier rule, a step for the deciding rule, and
+ * a summary of later rules. A near miss (a rule that fails only one condition) lists each condition. If the result
+ * depends on a template, the outcome comes from the first rule that certainly matches. `rejection` is the reason why
+ * kube-apiserver rejects the policy, if any.
  */
 export function explainAuditPolicy(
   policy: AuditPolicy,
@@ -59,10 +59,10 @@ export function explainAuditPolicy(
   }
 }
 
-/** All others certainly match a request or not, and there can be thousands. */
+/** Returns the rules with templated conditions. Cached, because a policy can have thousands of rules. */
 const uncertainRules = memoizeByObject(({ rules }: AuditPolicy) => rules.filter(hasTemplatedConditions))
 
-/** Notes about the user in the verdict: [] if the request names one. */
+/** Returns a note if authentication failed, if the request uses impersonation, or if it names no user. */
 function userNote(request: ApiRequest): string[] {
   if (request.user === null)
     return ['Authentication failed: there is no user, and rules with users or userGroups never match']
@@ -75,7 +75,7 @@ function userNote(request: ApiRequest): string[] {
 /** The result after all rules have been compared with the request. */
 interface PolicyDecision {
   policy: AuditPolicy
-  /** The earlier rules that may match, depending on what is filled in. */
+  /** Earlier rules that may match, depending on template values or unreadable text. */
   open: readonly AuditRule[]
   /** The first rule that certainly matches. */
   rule: AuditRule | undefined
@@ -85,6 +85,7 @@ interface PolicyDecision {
   rejection: string | undefined
 }
 
+/** Lists the reasons why the outcome is uncertain: templated rules, unreadable text, or a rejected policy. */
 function dependenciesOf({
   policy,
   open,
@@ -105,11 +106,12 @@ function dependenciesOf({
   }
 }
 
+/** Summarizes the decision in one sentence, with notes on anything that could change it. */
 function reasonOf(decision: PolicyDecision): Reason {
   const { policy, open, rule, template, rejection } = decision
   if (policy.rules.length === 0 && !policy.incomplete)
     return { text: 'The policy has no rules, so kube-apiserver rejects it' }
-  const text = decided(decision)
+  const text = formatDecision(decision)
   const notes = rejection === undefined ? [] : [`kube-apiserver rejects the policy: ${rejection}`]
   const cause = template ? 'template values' : 'unreadable text'
   if (open.length > 0) {
@@ -125,7 +127,7 @@ function reasonOf(decision: PolicyDecision): Reason {
 }
 
 /** "Rule 6 is the first match" */
-function decided({ policy, rule, outcome }: PolicyDecision): string {
+function formatDecision({ policy, rule, outcome }: PolicyDecision): string {
   if (rule === undefined) return 'No rule matches'
   const count = policy.rules.length
   const first = count === 1 ? 'The only rule matches' : `Rule ${rule.index + 1} is the first match`

@@ -2,7 +2,10 @@ import type { HostPlace } from '../host-place.ts'
 
 const AUDIT_POLICY = { apiVersion: 'audit.k8s.io/v1', kind: 'Policy' }
 
-/** Objects with an embedded audit policy. Here it is found even if its header is missing or misspelled. */
+/**
+ * Paths at which other tools embed an audit policy. A policy there is detected even if its apiVersion or kind is
+ * missing or misspelled.
+ */
 export const hosts: readonly HostPlace[] = [
   // Talos machine configuration, and the separate document since Talos 1.15.
   { path: ['cluster', 'apiServer', 'auditPolicy'], implied: AUDIT_POLICY },
@@ -15,10 +18,10 @@ export const hosts: readonly HostPlace[] = [
   { kind: 'ClusterAuditPolicy', path: ['spec', 'policy'], implied: AUDIT_POLICY },
 ]
 
-/** Strings that contain only the rules of an audit policy: the variable of kubespray. */
+/** Paths of strings that contain only a policy's list of rules, as in kubespray. */
 export const ruleLists: readonly HostPlace[] = [{ path: ['audit_policy_custom_rules'], implied: AUDIT_POLICY }]
 
-/** Where objects with an audit policy name the Kubernetes version of their cluster, as a version or as an image. */
+/** Paths at which those tools specify the cluster's Kubernetes version, directly or as an image tag. */
 export const versionPlaces: readonly HostPlace[] = [
   // kops and Rancher, and the topology of Cluster API.
   { kind: 'Cluster', path: ['spec', 'kubernetesVersion'] },
@@ -36,5 +39,5 @@ export const versionPlaces: readonly HostPlace[] = [
   { path: ['kube_version'] },
 ]
 
-/** The content by which a string with an audit policy is recognized. */
+/** The substring that identifies an audit policy embedded in a string. */
 export const embeddedPolicyText = 'audit.k8s.io/'

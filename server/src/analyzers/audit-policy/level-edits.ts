@@ -1,4 +1,4 @@
-/** The edits after which a policy logs a request at a level. */
+/** Plans edits that make a policy log a given request at a given level. */
 
 import type { AuditLevel } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
@@ -18,7 +18,10 @@ import { auditRuleToJson } from './lint/rule-value.ts'
 import { loadAuditPolicyDocument } from './loading/load.ts'
 import { validateAuditPolicyFile } from './loading/validate-file.ts'
 
-/** The candidates, the shortest first, or why there are none. undefined if the request already has this level. */
+/**
+ * Returns the candidate edits, shortest first, or a string that says why there are none. Returns undefined if the
+ * request already has this level.
+ */
 export function planLevelEdits(
   object: KubernetesObject,
   request: ApiRequest,
@@ -35,8 +38,8 @@ export function planLevelEdits(
   const isAtLevel = (rule: typeof old) =>
     (rule?.level ?? 'None') === level && (level === 'None' || outcomeOf(rule).events?.length !== 0)
   if (first === old && isAtLevel(old)) return undefined
-  // Only the level changes, unless the old rule omits all stages of the request.
-  const covered = coveredRequests(request, level)
+  // The new rule inherits the old rule's omit settings, unless they would suppress all of the request's events.
+  const covered = widenNoisyRequest(request, level)
   const exact = buildExactAuditRule(covered, level)
   const isKept = old && level !== 'None' && isAtLevel({ ...old, level })
   const rule = isKept ? { ...exact, omitStages: old.omitStages, omitManagedFields: old.omitManagedFields } : exact
@@ -56,14 +59,17 @@ export function planLevelEdits(
     title: titled(first ? `new rule before rule ${first.index + 1}` : 'new last rule'),
     changes: [{ op: 'append', path: [...policy.path, 'rules'], value, ...(first && { index: first.index }) }],
   }
-  // The diff of a template cannot show that a rule matches nothing else.
+  // In a template, a diff cannot prove that changing the existing rule affects no other requests.
   if (!old || object.document.template) return [added]
   const path = [...old.path, 'level']
   return [{ title: titled(`change rule ${old.index + 1}`), changes: [{ op: 'set', path, value: level }] }, added]
 }
 
-/** An event that fills the log repeats with other names and in other namespaces. A typed request means what it says. */
-const coveredRequests = (request: ApiRequest, level: AuditLevel): ApiRequest =>
+/**
+ * Widens a request from a pasted audit event to all names and namespaces when silencing it, because noisy events repeat
+ * for many objects. A typed request is used as is.
+ */
+const widenNoisyRequest = (request: ApiRequest, level: AuditLevel): ApiRequest =>
   level === 'None' && request.wasAllowed ? { ...request, name: '', namespace: '' } : request
 
 /** A sentence for each security-relevant operation that has this verb and resource. */

@@ -2,7 +2,7 @@ import { AUDIT_LEVELS, type AuditLevel, type AuditStage } from '../../api/explan
 
 export const LEVELS: readonly AuditLevel[] = AUDIT_LEVELS
 
-/** In the order of a request. */
+/** In chronological order. */
 export const STAGES: readonly AuditStage[] = ['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic']
 
 /** The content of an event at each level; evaluate/evaluate.ts decides which requests have bodies. */

@@ -24,7 +24,7 @@ export interface EntryResources extends ResourceList {
 
 export const POLICY_FORM: ListForm = { live: LIVE_PATTERN, grants: false, anyGroupSince: ANY_GROUP_SINCE }
 
-/** The lists of a policy, for the rules that audit policies and roles share. */
+/** Adapts a policy's resources, users and groups for the lint checks that audit policies share with RBAC. */
 export function accessListsOfAuditPolicy(policy: AuditPolicy, minor: Minor): AccessLists<EntryResources> {
   const { rules } = policy
   const groupsOf = createRuleGroupsCache(minor)
@@ -41,7 +41,10 @@ export function accessListsOfAuditPolicy(policy: AuditPolicy, minor: Minor): Acc
   })
   const resources = rules.flatMap(rule => rule.resources.map(entry => listOf(rule, entry)))
   const identities = rules.flatMap(identitiesOf)
-  return createAccessLists({ ...POLICY_FORM, resources, identities, repeatable: () => repeatable(policy) }, minor)
+  return createAccessLists(
+    { ...POLICY_FORM, resources, identities, repeatable: () => listRepeatableLists(policy) },
+    minor,
+  )
 }
 
 const identitiesOf = (rule: AuditRule): Identity[] =>
@@ -55,7 +58,8 @@ const identitiesOf = (rule: AuditRule): Identity[] =>
     }),
   )
 
-function* repeatable(policy: AuditPolicy): Generator<Repeatable> {
+/** Yields every list in the policy that is checked for duplicates. */
+function* listRepeatableLists(policy: AuditPolicy): Generator<Repeatable> {
   const { omitStages, path, incomplete } = policy
   yield { path: [...path, 'omitStages'], items: omitStages, incomplete }
   for (const rule of policy.rules) {
@@ -65,7 +69,7 @@ function* repeatable(policy: AuditPolicy): Generator<Repeatable> {
     if (!incomplete) yield { path: [...rule.path, 'resources'], items: entries, of: 'entry', incomplete }
     const seen = new Set<string>()
     for (const [index, entry] of resources.entries()) {
-      // The lists of an entry that is a duplicate as a whole need no problems of their own.
+      // A duplicate entry is reported as a whole, so its nested lists are skipped.
       const text = entries[index] ?? ''
       if (seen.has(text)) continue
       seen.add(text)

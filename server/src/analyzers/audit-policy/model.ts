@@ -2,9 +2,9 @@ import type { Path } from '../../yaml/path.ts'
 import type { entryFields, ruleFields } from './schema.ts'
 
 /**
- * An audit policy as kube-apiserver has it after decoding: absent, null and empty are the same. Item numbers are those
- * of the file, so the place of `users[1]` is `[...rule.path, 'users', 1]`. A string that a template fills in contains
- * the placeholder mark (yaml/placeholder.ts).
+ * A decoded audit policy. As in kube-apiserver, absent, null and empty are equivalent. List indexes match the source,
+ * so the path of `users[1]` is `[...rule.path, 'users', 1]`. Templated strings contain a placeholder
+ * (yaml/placeholder.ts).
  */
 export interface AuditPolicy {
   /** The place of the object in its document; [] if it is the document. */
@@ -15,7 +15,7 @@ export interface AuditPolicy {
   kindGiven: boolean
   /** The policy has an apiVersion but no kind, and no surrounding object implies one. */
   kindLeftOut: boolean
-  /** The file has only a part, such as the rules, to which a program adds the rest. */
+  /** The file is a fragment, such as a list of rules, that another tool completes. */
   isPart: boolean
   /** See KubernetesObject.isStrictlyAudited. */
   isStrict?: boolean
@@ -28,7 +28,7 @@ export interface AuditPolicy {
   plainBranches?: readonly AuditPolicy[]
 }
 
-/** Does not compile without each field of the schema. */
+/** Extends the schema's keys, so that a missing field is a compile error. */
 export interface AuditRule extends Record<keyof typeof ruleFields, unknown> {
   /** 0-based. */
   index: number

@@ -6,8 +6,8 @@ import { isTemplatedAuditRule } from './loading/accepted.ts'
 import type { AuditPolicy } from './model.ts'
 
 /**
- * For each branch of a template, the policy with its first rules, as far as they are plain text. The first match decides, so
- * what these rules log is certain. What they do not match is unknown.
+ * Returns a policy for each branch of a template, cut off before the first templated rule. The first match decides, so
+ * the outcome is certain for requests that these rules match, and unknown for all others.
  */
 export function readPlainPolicyBranches({ document, root }: KubernetesObject, policy: AuditPolicy): AuditPolicy[] {
   const entry = root.entries.findLast(({ key }) => keyName(key) === 'rules')

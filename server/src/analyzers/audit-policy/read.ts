@@ -16,12 +16,13 @@ export interface SourceLocation {
   kindLeftOut: boolean
   /** See AuditPolicy. */
   isPart?: boolean
-  /** The limit of rules to read. */
+  /** The maximum number of rules to read. */
   most?: number
 }
 
 /**
- * The policy as kube-apiserver's lenient decoder reads it. Values of the wrong type are omitted and make it partial.
+ * Reads a policy as kube-apiserver's lenient decoder does. Values of the wrong type are skipped and mark the policy as
+ * incomplete.
  */
 export function readAuditPolicy(root: MappingNode, where: SourceLocation): AuditPolicy {
   const reader = createReader(root, where.path)

@@ -14,8 +14,8 @@ import { canResourceEntryMatch } from './lint/resources/rule-groups.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
 
 /**
- * What kube-apiserver would no longer log after the change: a request at a lower level, or with fewer stages. Whether
- * rules are added, removed or moved, and whether levels change, is always left to the author.
+ * Finds the reasons why an edit is unsafe to apply automatically, mainly that a request would be logged at a lower
+ * level or with fewer stages. Adding, removing or moving a rule, or changing its level, always counts as a risk.
  */
 export function findAuditPolicyRisks(before: AuditPolicy, after: AuditPolicy, version: Minor): Risk[] {
   const { changed, moved } = compareRuleLists([...before.path, 'rules'], before.rules, after.rules, serializeAuditRule)
@@ -45,7 +45,10 @@ function lostRequests(before: AuditPolicy, after: AuditPolicy, version: Minor): 
   return [...new Set(causes)].map(index => ({ would: 'log less', at: before.rules[index]?.path ?? before.path }))
 }
 
-/** The rule without values that no request has, because correcting them loses nothing. [] if it then matches nothing. */
+/**
+ * Removes values that no request can have, such as typos, so that correcting them does not count as logging less.
+ * Returns [] if the rule then matches nothing.
+ */
 function withoutDeadValues(rule: AuditRule, version: Minor): AuditRule[] {
   const left = {
     ...rule,

@@ -3,10 +3,13 @@ import type { ExplanationDraft } from '../explanation.ts'
 import { joinShortList } from '../quoting.ts'
 import type { AuditPolicy } from './model.ts'
 
-/** It is not a valid name, so no rule lists it. */
+/** Represents any namespace that no rule lists. It is deliberately not a valid name. */
 const OTHER = '(another namespace)'
 
-/** The answer for a request whose namespace only the cluster knows: it depends on it if a rule for some namespaces has another level. */
+/**
+ * Calls `explain`, and handles requests whose namespace is unknown. It tries each namespace that the policy lists, and
+ * marks the outcome as dependent on the namespace if the levels differ.
+ */
 export function explainAuditInUnknownNamespace(
   policy: AuditPolicy,
   request: ApiRequest,

@@ -24,8 +24,8 @@ const NONE: AuditPolicyError[] = []
 export type AuditPolicyError = AuditPolicyFault & { path: string; type: FieldErrorType; message: string; at: Place }
 
 /**
- * In the order of kube-apiserver: the stages of the policy, then for each rule level, URLs, resources, stages, and
- * their combination.
+ * Returns the validation errors in kube-apiserver's order: the policy's omitStages, then each rule's level, URLs,
+ * resources, omitStages, and URLs mixed with resources.
  */
 export function validateAuditPolicy(policy: AuditPolicy, version: Minor): AuditPolicyError[] {
   return [

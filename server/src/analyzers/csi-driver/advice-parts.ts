@@ -3,14 +3,14 @@ import { createNodeLocator } from '../../yaml/locate.ts'
 import { atKey, type Place } from '../../yaml/path.ts'
 import { conditionsAround } from '../../yaml/template/conditions.ts'
 import type { DriverRuleContext } from './driver-context.ts'
-import { type CsiDriver, driverFieldPath, driverSpecPath, type SpecField, type Switch } from './model.ts'
+import { type BooleanSpecField, type CsiDriver, driverFieldPath, driverSpecPath, type SpecField } from './model.ts'
 
 /** The field is unset, and no template can add it. */
 export const isDriverFieldUnset = (driver: CsiDriver, field: SpecField): boolean =>
   !driver.given.has(field) && !driver.incomplete
 
-/** false or unset, and no template can add it. */
-export const isDriverFieldOff = (driver: CsiDriver, field: Switch): boolean =>
+/** Checks whether a boolean field is definitely false: set to false, or unset with no template that could add it. */
+export const isDriverFieldOff = (driver: CsiDriver, field: BooleanSpecField): boolean =>
   driver.given.has(field) ? driver[field] === false : !driver.incomplete
 
 /** The modes after defaulting; undefined if a template decides. */
@@ -20,7 +20,10 @@ export function lifecycleModesOfDriver(driver: CsiDriver): readonly string[] | u
   return incomplete ? undefined : ['Persistent']
 }
 
-/** The default mode stays. */
+/**
+ * Returns the change that adds a lifecycle mode. If the list is empty, it also writes Persistent, to preserve the
+ * default.
+ */
 export function addLifecycleMode(driver: CsiDriver, mode: string): Change {
   const [key, value] = ['volumeLifecycleModes' as const, ['Persistent', mode]]
   if (driver.volumeLifecycleModes.length > 0) return { op: 'append', path: driverFieldPath(driver, key), value: mode }

@@ -35,6 +35,10 @@ export interface Analysis {
   rejected: boolean
 }
 
+/**
+ * Simulates applying a CSIDriver: decodes and validates it, and collects the errors and warnings of kubectl and
+ * kube-apiserver.
+ */
 export function analyzeDriver(object: KubernetesObject, context: CheckContext): Analysis {
   const { version, gates } = context
   const schema = schemaOfKind('csi-driver', version)
@@ -78,8 +82,8 @@ function verdictsOf({
     ...tooNew.map(unknownSpecFieldVerdict),
     ...errors.map(fieldErrorToVerdict),
   ]
-  const isTaken = !rejections.some(({ fatal, stage }) => fatal && stage !== 'strict')
-  return [...rejections, ...(isTaken ? driverWarnings(withoutClearedFields(model, serving), serving) : [])]
+  const isAccepted = !rejections.some(({ fatal, stage }) => fatal && stage !== 'strict')
+  return [...rejections, ...(isAccepted ? driverWarnings(withoutClearedFields(model, serving), serving) : [])]
 }
 
 /** Fields that have their own rule for versions without them. */

@@ -14,7 +14,10 @@ import { findDriverRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { applyDriverDefaults } from './stored.ts'
 
-/** What Kubernetes does for the volumes of a CSI driver, and what the driver gets. */
+/**
+ * The analyzer for CSIDrivers. It validates them, and explains how Kubernetes mounts a volume and which parameters the
+ * driver receives.
+ */
 export default defineAnalyzer<DriverRuleContext>({
   id: 'csi-driver',
   title: 'Mount',
@@ -38,7 +41,8 @@ export default defineAnalyzer<DriverRuleContext>({
     findErrorCauses: findImmutableFieldCauses,
   },
   relations: {
-    // There are few CSIDrivers, and each can determine which driver a nearby workload belongs to.
+    // All CSIDrivers share one partition. There are few, and each can affect which driver a nearby workload is
+    // attributed to.
     partitionKey: () => '',
     references: findDriverReferences,
   },

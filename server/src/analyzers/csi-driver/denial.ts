@@ -1,4 +1,7 @@
-/** The edit after which the kubelet accepts the mode of a volume. */
+/**
+ * Finds the first mount that the kubelet rejects because of its lifecycle mode, with the candidate edit that allows the
+ * mode.
+ */
 import type { Request } from '../../api/request.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { CandidateEdit, Denial } from '../candidate-edit.ts'
@@ -24,7 +27,7 @@ export function findMountDenial(
     const resolvedDriver = object && readDriverWithDefaults(object, context)
     const { mode, error } = checkVolumeLifecycle(resolvedDriver?.stored, facts)
     if (error === undefined) continue
-    // Without an object, PVC-backed volumes are mounted with the defaults. That stays so.
+    // PVC-backed volumes work without a CSIDriver, so a new CSIDriver must also list Persistent.
     const spec = { volumeLifecycleModes: ['Persistent', mode] }
     const values = [{ apiVersion: 'storage.k8s.io/v1', kind: 'CSIDriver', metadata: { name }, spec }]
     const candidateEdit: CandidateEdit = resolvedDriver

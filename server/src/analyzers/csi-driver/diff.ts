@@ -1,4 +1,7 @@
-/** What changes for the mounts of each driver. It compares what kube-apiserver stores, so a default that is written out is not a change. */
+/**
+ * Describes how changes to CSIDrivers affect mounts. Objects are compared after defaulting, so writing out a default is
+ * not a change.
+ */
 import type { DriverChange } from '../../api/diff.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { formatKindAndName, mapVersions, type Version } from '../../objects/changes.ts'
@@ -31,7 +34,7 @@ export function* diffDrivers(compared: Compared): Task<DiffDraft> {
 
 const REMOVED = 'Removed. PVC-backed volumes are mounted with the defaults, and inline volumes are not mounted.'
 
-/** `object` is the newest version of the driver. */
+/** Describes the changes to one driver. `object` is the new version, or the old version if the driver was removed. */
 function changesOf(
   driver: string,
   version: Version,
@@ -46,24 +49,27 @@ function changesOf(
   }
   if (version === 'before') return { drivers: [entry('', REMOVED)] }
   const both = old ? [object, old] : [object]
-  const denial = both.some(canDifferFromText)
+  const skipReason = both.some(canDifferFromText)
     ? 'is a template or has a syntax error'
     : both.some(driverObject => analyzeDriver(driverObject, context).rejected) &&
       'kube-apiserver rejects in one version'
-  if (denial)
-    return { notCompared: [{ reason: `${formatKindAndName(object)}, which ${denial}`, cause: causesAt()[0] }] }
+  if (skipReason)
+    return { notCompared: [{ reason: `${formatKindAndName(object)}, which ${skipReason}`, cause: causesAt()[0] }] }
   const [now, was] = [readDriverWithDefaults(object, context), old && readDriverWithDefaults(old, context)]
   const effects = listDriverEffects(now, context.version)
   if (!was) return { drivers: [entry('', ['New.', ...effects.map(({ words }) => words)].join(' '))] }
   const changed = (Object.keys(specFields) as SpecField[]).filter(
-    field => !areModelsEqual(meaningOf(was, field), meaningOf(now, field)),
+    field => !areModelsEqual(normalizeField(was, field), normalizeField(now, field)),
   )
   const wordsFor = (field: string) => effects.find(({ fields }) => fields.includes(field))?.words
   return { drivers: changed.map(field => entry(field, wordsFor(field) ?? 'Has no effect now.')) }
 }
 
-/** The order of tokens does not matter. That of the modes does, because it is immutable. */
-const meaningOf = ({ stored }: DriverOf, field: SpecField): unknown =>
+/**
+ * Normalizes a field for comparison. The order of tokenRequests is ignored. The order of volumeLifecycleModes matters,
+ * because that list is immutable.
+ */
+const normalizeField = ({ stored }: DriverOf, field: SpecField): unknown =>
   field === 'tokenRequests'
     ? stored.tokenRequests.map(tokenRequest => `${tokenLifetimeSeconds(tokenRequest)} ${tokenRequest.audience}`).sort()
     : (stored[field] ?? false)

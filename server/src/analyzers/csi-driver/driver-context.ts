@@ -14,7 +14,7 @@ export interface DriverRuleContext extends Omit<Analysis, 'model' | 'findings'> 
   driver: CsiDriver
   /** As the server stores it: without the fields whose feature gate is off. */
   kept: CsiDriver
-  /** undefined: only this object is known. */
+  /** Undefined if the object is checked in isolation. */
   clusterContext: DriverContext | undefined
   before: CheckContext['before']
   areTogether: AreTogether
@@ -43,6 +43,8 @@ export function createDriverRuleContext(
   }
 }
 
-/** An unknown key may be a misspelled field, so that any unset field may in fact be set. */
+/**
+ * Checks for an unknown key that may be a typo. In that case, the author may have meant to set any of the unset fields.
+ */
 const isTypo = ({ type, path }: ApiServerVerdict): boolean =>
   type === 'UnknownField' && !(path.startsWith('spec.') && Object.hasOwn(specFields, path.slice('spec.'.length)))

@@ -25,7 +25,7 @@ export const listClearedFields = (serving: Serving): SpecField[] =>
       (!isFieldInVersion(serving.version, field) || serving.old?.[name] === undefined),
   ).map(([name]) => name)
 
-/** The driver without these fields. */
+/** Returns the driver without the fields from `listClearedFields`. */
 export function withoutClearedFields(driver: CsiDriver, serving: Serving): CsiDriver {
   const cleared = listClearedFields(serving).filter(field => driver.given.has(field))
   if (cleared.length === 0) return driver

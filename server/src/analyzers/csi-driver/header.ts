@@ -11,7 +11,7 @@ const SERVED: ServedAs = {
   former: { [BETA]: '1.22' },
 }
 
-/** The problem of apiVersion and kind. A CSIDriver of the former version needs no other change. */
+/** Reports a wrong apiVersion or kind. For v1beta1, the message adds that v1 has the same fields. */
 export function driverHeaderFindings(object: KubernetesObject): Finding[] {
   const findings = typeHeaderFindings(object, SERVED)
   if (object.apiVersion !== BETA || object.kind !== 'CSIDriver') return findings

@@ -4,7 +4,7 @@ import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { Misplaced } from '../validation/unknown-field.ts'
 
-/** Where an unknown key belongs; paths start at the object. */
+/** Returns advice and fixes for well-known wrong keys. `path` is relative to the object. */
 export function findMisplacedDriverKey(object: KubernetesObject, path: Path): Misplaced | undefined {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1).join('.')
@@ -12,7 +12,7 @@ export function findMisplacedDriverKey(object: KubernetesObject, path: Path): Mi
   return parent === '' && key === 'status' ? removal(object, path, 'A CSIDriver has no status.') : undefined
 }
 
-/** Names from the server's messages, and from other kinds. */
+/** Wrong field names that people copy from kube-apiserver's messages or from other kinds. */
 const RENAMED: Readonly<Record<string, string>> = {
   attachedRequired: 'attachRequired',
   podInfo: 'podInfoOnMount',

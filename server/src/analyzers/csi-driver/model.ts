@@ -11,9 +11,9 @@ type FieldsOf<Value> = {
   [Field in SpecField]: (typeof specFields)[Field] extends SchemaOf<Value> ? Field : never
 }[SpecField]
 
-export type Switch = FieldsOf<boolean>
+export type BooleanSpecField = FieldsOf<boolean>
 
-/** The spec fields with one value; undefined if unset. */
+/** The scalar spec fields; undefined if unset. */
 export type SpecValues = {
   [Field in FieldsOf<boolean> | FieldsOf<string> | FieldsOf<number>]: (typeof specFields)[Field]['value']
 }

@@ -6,7 +6,7 @@ import { specFields } from './schema.ts'
 
 const FIELDS = Object.entries(specFields)
 
-/** `complete`: the whole object could be read. */
+/** Decodes a CSIDriver without applying defaults. `complete` is false if the object has syntax or type errors. */
 export function readDriver(root: MappingNode, path: CsiDriver['path'], complete: boolean): CsiDriver {
   const object = createReader(root, path)
   const metadata = readObjectMeta(object)
@@ -34,7 +34,7 @@ const READERS = {
   string: (spec: StructReader, field: string) => spec.optionalText(field),
 }
 
-/** The fields with one value, by the types of the schema. */
+/** Reads the scalar spec fields, each with the reader for its schema type. */
 function readValues(spec: StructReader): SpecValues {
   const values = FIELDS.flatMap(
     ([

@@ -1,4 +1,4 @@
-/** What an answer about a mount reads. */
+/** Declares which objects, and which unreadable sources (gaps), can affect a mount query. */
 
 import { canScopeHold } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'

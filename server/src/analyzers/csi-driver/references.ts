@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { pathsOfKey, type Reference, referenceByName } from '../reference.ts'
 
-/** Where an object names drivers, or the StorageClasses that lead to them. */
+/** Finds an object's references to CSIDrivers and StorageClasses. */
 export const findDriverReferences = (object: KubernetesObject): Reference[] => [
   ...pathsOfKey(object, 'csi').flatMap(path => referenceByName(object, [...path, 'driver'], 'CSIDriver')),
   ...(object.kind === 'StorageClass' ? referenceByName(object, [...object.path, 'provisioner'], 'CSIDriver') : []),

@@ -5,8 +5,8 @@ import type { DriverRuleContext } from './driver-context.ts'
 import { type StoredDriver, toStoredDriver } from './served.ts'
 
 /**
- * What a change grants to the driver, or to users of its volumes: tokens, tokens that drivers may log, pod info, inline
- * volumes, and changed file ownership.
+ * Finds the reasons why an edit is unsafe to apply automatically. An edit "grants more" if it renames the driver, adds
+ * a token audience, moves tokens out of secrets, enables pod info, adds a lifecycle mode, or changes fsGroupPolicy.
  */
 export function findDriverRisks(before: DriverRuleContext, after: DriverRuleContext): Risk[] {
   const at = before.driver.path

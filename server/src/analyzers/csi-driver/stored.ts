@@ -16,16 +16,16 @@ export function applyDriverDefaults(
   const value = (toDecodedJson(object.root, schema) ?? {}) as DecodedObject
   const { namespace: _, ...metadata } = (value.metadata ?? {}) as DecodedObject
   const { name: __, ...spec } = toStoredDriver(driver, serving)
-  return { ...value, metadata, spec: withoutNothing(spec) }
+  return { ...value, metadata, spec: omitUnsetFields(spec) }
 }
 
-/** Fields that are set and exist in this version, but are cleared. */
+/** Lists the fields that are set and exist in this version, but are dropped because their feature gate is disabled. */
 export const listDroppedDriverFields = (driver: CsiDriver, serving: Serving): SpecField[] =>
   listClearedFields(serving).filter(
     field => isFieldInVersion(serving.version, specFields[field]) && driver.given.has(field),
   )
 
-function withoutNothing({ tokenRequests, ...spec }: Omit<ReturnType<typeof toStoredDriver>, 'name'>): DecodedObject {
+function omitUnsetFields({ tokenRequests, ...spec }: Omit<ReturnType<typeof toStoredDriver>, 'name'>): DecodedObject {
   const tokens = tokenRequests.map(({ audience, expirationSeconds }) => ({
     audience,
     ...(expirationSeconds !== undefined && { expirationSeconds }),

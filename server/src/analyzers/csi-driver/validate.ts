@@ -24,7 +24,7 @@ export function validateDriver(written: CsiDriver, serving: Serving): DriverErro
   ]
 }
 
-/** The server's path is that of the list, not of the item. */
+/** Reports unknown lifecycle modes. As in kube-apiserver, the error's path names the list, not the item. */
 function modeErrors(driver: CsiDriver): ErrorOf<'mode-unknown'>[] {
   const at = driverFieldPath(driver, 'volumeLifecycleModes')
   return driver.volumeLifecycleModes.flatMap((mode, i) =>
@@ -49,7 +49,7 @@ function fsGroupErrors(driver: CsiDriver): ErrorOf<'fs-group-unknown'>[] {
   ]
 }
 
-/** The server does not check the lifetime of a repeated audience. */
+/** Reports duplicate audiences and invalid lifetimes. As in kube-apiserver, a duplicate's lifetime is not checked. */
 function tokenErrors({ tokenRequests }: CsiDriver): DriverError[] {
   const firsts = new Map<string, TokenRequest>()
   return tokenRequests.flatMap((request): DriverError[] => {
@@ -93,7 +93,7 @@ function updatePeriodErrors(driver: CsiDriver): ErrorOf<'update-period'>[] {
   ]
 }
 
-/** An error for false as well as for true. */
+/** Reports serviceAccountTokenInSecrets without tokenRequests, which is an error even if the value is false. */
 function inSecretsErrors(driver: CsiDriver): ErrorOf<'in-secrets-without-requests'>[] {
   const { serviceAccountTokenInSecrets: value, tokenRequests, incomplete } = driver
   if (value === undefined || tokenRequests.length > 0 || incomplete) return []

@@ -8,7 +8,11 @@ const FIELD = 'serviceAccountTokenInSecrets'
 /** The server has the field, and its feature gate is on. */
 export const supportsTokensInSecrets = (serving: Serving): boolean => isFieldServed(specFields[FIELD], serving)
 
-/** Warnings of pkg/registry/storage/csidriver/strategy.go; on update only if tokenRequests changed. `kept`: without the fields of disabled gates. */
+/**
+ * Returns kube-apiserver's warning about an unset serviceAccountTokenInSecrets
+ * (pkg/registry/storage/csidriver/strategy.go). An update warns only if tokenRequests changed. `kept` is the driver
+ * without the fields of disabled feature gates.
+ */
 export function driverWarnings(kept: CsiDriver, serving: Serving): ApiServerVerdict[] {
   const { tokenRequests, given, incomplete } = kept
   if (!supportsTokensInSecrets(serving) || tokenRequests.length === 0 || given.has(FIELD) || incomplete) return []

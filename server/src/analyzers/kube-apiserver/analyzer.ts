@@ -1,7 +1,8 @@
 /**
- * Checks how kube-apiserver is started. One model (`ApiServer`: arguments and mounts) has a reader for each place where
- * they are written, which can also add new ones. It answers no requests, but `auditSetup` adds to the answers of audit
- * policies where the events end up. `named-files.ts` finds the servers that use a policy or kubeconfig.
+ * Checks kube-apiserver's audit flags and mounts. Static pods, kubeadm, k3s and kops each have a reader that produces
+ * the same model, `ApiServer`, which also builds the edits for fixes. This analyzer answers no queries itself, but
+ * `auditSetup` adds the log and webhook destinations to audit policy explanations. `named-files.ts` links policies and
+ * kubeconfigs to the servers that use them.
  */
 import { flatMapTask } from '../../base/task.ts'
 import { Kubeconfig } from '../../generated/validators.js'
@@ -32,7 +33,7 @@ import { kubeconfigSchema } from './schema.ts'
 import { readApiServer } from './server-of.ts'
 import { variablesToPlaceholders } from './variables.ts'
 
-/** How kube-apiserver is started, as far as it concerns auditing. */
+/** The analyzer for kube-apiserver's audit configuration. */
 export default defineAnalyzer<ServerContext>({
   id: 'kube-apiserver',
   title: 'API server',
@@ -47,8 +48,8 @@ export default defineAnalyzer<ServerContext>({
   read(object, context) {
     const model = object.memo(readServerContext) ?? readWebhook(object, context)
     const findings = model.webhook ? wrongTypesIn(object) : []
-    // kube-apiserver does not get to the content of a file that it cannot decode.
-    return { model: findings.length > 0 ? NOTHING : model, findings }
+    // If decoding fails, kube-apiserver never validates the content, so the other checks are skipped.
+    return { model: findings.length > 0 ? EMPTY_CONTEXT : model, findings }
   },
   risks: () => [],
   editing,
@@ -67,11 +68,14 @@ export default defineAnalyzer<ServerContext>({
   },
 })
 
-/** A kubeconfig is only checked if a server names it. */
+/**
+ * Reads a kubeconfig as an audit webhook configuration. Returns an empty context if no server loads the file, or if it
+ * is templated or unreadable.
+ */
 function readWebhook(object: KubernetesObject, { deployed }: CheckContext): ServerContext {
   const objects = deployed?.().objects ?? []
   const [server] = findServersUsingFile(object.uri, 'audit-webhook-config-file', objects)
-  if (!server || !findWebhookKubeconfigs(server, objects).some(({ uri }) => uri === object.uri)) return NOTHING
+  if (!server || !findWebhookKubeconfigs(server, objects).some(({ uri }) => uri === object.uri)) return EMPTY_CONTEXT
   const usedBy = server.memo(readServerContext)
   const path = usedBy && resolveFileFlag(usedBy, 'audit-webhook-config-file')?.value
   if (
@@ -80,9 +84,12 @@ function readWebhook(object: KubernetesObject, { deployed }: CheckContext): Serv
     canDifferFromText(object) ||
     hasPlaceholder(variablesToPlaceholders(object.document.text))
   )
-    return NOTHING
-  if (!isFlagFileRead(usedBy, 'audit-webhook-config-file')) return NOTHING
-  return { ...NOTHING, webhook: { ...readKubeconfig(object), usedBy, folder: path.slice(0, path.lastIndexOf('/')) } }
+    return EMPTY_CONTEXT
+  if (!isFlagFileRead(usedBy, 'audit-webhook-config-file')) return EMPTY_CONTEXT
+  return {
+    ...EMPTY_CONTEXT,
+    webhook: { ...readKubeconfig(object), usedBy, folder: path.slice(0, path.lastIndexOf('/')) },
+  }
 }
 
 const wrongTypesIn = (object: KubernetesObject): Finding[] =>
@@ -91,4 +98,4 @@ const wrongTypesIn = (object: KubernetesObject): Finding[] =>
   )
 
 const NO_SERVER: ApiServer = { arguments: [], mounts: [], misread: [], incomplete: true, path: [], add: () => [] }
-const NOTHING: ServerContext = { server: NO_SERVER, flags: readApiServerFlags([]) }
+const EMPTY_CONTEXT: ServerContext = { server: NO_SERVER, flags: readApiServerFlags([]) }

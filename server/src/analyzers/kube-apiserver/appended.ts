@@ -9,7 +9,7 @@ export function appendToList(parent: StructReader, key: string, values: readonly
   return values.map(value => ({ op: 'append', path: [...parent.path, key], value }))
 }
 
-/** The mounts with names that no volume of the list has yet. */
+/** Adds a numeric suffix to mount names that collide with existing volumes. */
 export function withUniqueMountNames(mounts: readonly NewMount[], volumes: StructReader, key: string): NewMount[] {
   const taken = new Set(volumes.items(key).map(({ node, path }) => createReader(node, path).text('name')))
   return mounts.map(mount => {

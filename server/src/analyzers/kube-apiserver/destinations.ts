@@ -16,7 +16,10 @@ import {
 } from './review.ts'
 import { findRemovedGates, validateAuditFlags } from './validate.ts'
 
-/** Where the servers that use an audit policy write the events that it logs. */
+/**
+ * Builds trace steps that show where a logged request's events go, for each server that uses the policy. Servers in the
+ * policy's own document take precedence.
+ */
 export function buildAuditBackendSteps(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[] {
   if (answer.kind !== 'audit-policy' || answer.outcome.level === 'None') return []
   const policy = answer.object
@@ -47,8 +50,11 @@ function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[
   return url && displayText(url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/, ''))
 }
 
-/** The flag or word with which the server does not start. The defaults are valid in each version. */
-function faultOf(context: ServerContext, version: Minor): string | undefined {
+/**
+ * Returns the flag or stray argument that prevents kube-apiserver from starting, if any. Values are validated with the
+ * newest defaults, because every version's defaults are valid.
+ */
+function findFatalArgument(context: ServerContext, version: Minor): string | undefined {
   const { flags, server } = context
   const unusable = ['audit-policy-file', 'audit-webhook-config-file', 'audit-log-path'].find(name => {
     if (name !== 'audit-log-path' && findPathMistake(flags.given.get(name)?.text ?? '')) return true
@@ -65,7 +71,8 @@ function faultOf(context: ServerContext, version: Minor): string | undefined {
   return name && `--${name}`
 }
 
-function placeOf(written: string, context: ServerContext): string {
+/** Describes where the log file ends up: on the node, in a shared volume, or only in the container. */
+function describeLogLocation(written: string, context: ServerContext): string {
   const log = resolveFileFlag(context, 'audit-log-path')?.value
   if (log === undefined) return written
   const mount = findMountOfPath(log, context)
@@ -76,6 +83,7 @@ function placeOf(written: string, context: ServerContext): string {
   return `${log} in the container${isLost ? ', and lost with the pod' : ''}`
 }
 
+/** Builds a trace step for each of a server's audit backends, or a step that says why nothing is written. */
 function stepsOf(context: ServerContext, url: string | undefined, version: Minor): StepDraft[] {
   const { flags, server } = context
   const steps: StepDraft[] = []
@@ -83,13 +91,14 @@ function stepsOf(context: ServerContext, url: string | undefined, version: Minor
     const path = flags.given.get(name)?.path ?? server.path
     steps.push({ role: 'rule', label, result, reason: displayText(reason), at: atEntry(path) })
   }
-  const fault = faultOf(context, version)
+  const fault = findFatalArgument(context, version)
   if (fault !== undefined) {
     add(fault.slice(2), 'audit log', `nothing is written: kube-apiserver does not start with this ${fault}`, 'no-match')
     return steps
   }
   const log = flags.given.get('audit-log-path')
-  if (log?.text) add(log.name, 'audit log', STREAMS.get(log.text) ?? `written to ${placeOf(log.text, context)}`)
+  if (log?.text)
+    add(log.name, 'audit log', STREAMS.get(log.text) ?? `written to ${describeLogLocation(log.text, context)}`)
   const webhook = flags.given.get('audit-webhook-config-file')
   if (webhook && webhook.text !== '') {
     const mode = flags.given.get('audit-webhook-mode')?.text ?? 'batch'

@@ -1,6 +1,6 @@
 import type { HostPlace } from '../host-place.ts'
 
-/** Without a version, because the form of the arguments depends on the one of the object around it. */
+/** The apiVersion has no version, because the format of extraArgs depends on the version of the enclosing object. */
 const CLUSTER_CONFIGURATION = { apiVersion: 'kubeadm.k8s.io/', kind: 'ClusterConfiguration' }
 
 /** Objects of Cluster API that contain a ClusterConfiguration of kubeadm. */
@@ -25,5 +25,5 @@ export const versionPlaces: readonly HostPlace[] = [
   { kind: 'Cluster', path: ['nodes', 0, 'image'] },
 ]
 
-/** The kind of the patches of a kind cluster, which are strings and need no apiVersion. */
+/** The object kind in a kind cluster's kubeadmConfigPatches. These patches are strings and need no apiVersion. */
 export const embeddedKind = 'ClusterConfiguration'

@@ -6,7 +6,10 @@ import type { ApiServer } from './model.ts'
 import { isWithinFolder } from './review.ts'
 import { variablesToPlaceholders } from './variables.ts'
 
-/** If the object is a patch of a kind cluster: the server with what the nodes and the other patches add. */
+/**
+ * If the object is a kubeadm patch in a kind cluster configuration, adds the control plane nodes' extraMounts to the
+ * server. Marks the server as incomplete if other patches may change it.
+ */
 export function withKindClusterSettings(server: ApiServer, { outer, outerPath }: KubernetesObject): ApiServer {
   const cluster = createReader(outer.root, [])
   if (!outerPath.includes('kubeadmConfigPatches') || !cluster.text('apiVersion').startsWith('kind.x-k8s.io/'))

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { fieldOf } from '../../yaml/fields.ts'
 
-/** The parts of a kubeconfig that its current context selects. Each is undefined if nothing has its name. */
+/** The entries that a kubeconfig's current context selects. Each is undefined if its name does not resolve. */
 export interface Kubeconfig {
   root: StructReader
   context: StructReader | undefined
@@ -10,13 +10,19 @@ export interface Kubeconfig {
   user: StructReader | undefined
 }
 
-/** Three of its five usual fields are enough, so that it is also found with a mistake in the others. */
+/**
+ * Detects a kubeconfig heuristically. Three of the five usual fields are enough, so files with mistakes are still
+ * recognized.
+ */
 export function isKubeconfig({ kind, apiVersion, root }: KubernetesObject): boolean {
   const fields = ['clusters', 'contexts', 'current-context'].filter(key => fieldOf(root, key))
   return fields.length + Number(kind === 'Config') + Number(apiVersion === 'v1') >= 3
 }
 
-/** k8s.io/client-go/tools/clientcmd, 1.34: a missing name is "", and selects an entry without a name. */
+/**
+ * Resolves the current context. As in k8s.io/client-go/tools/clientcmd 1.34, a missing name is "" and selects an
+ * unnamed entry.
+ */
 export function readKubeconfig(object: KubernetesObject): Kubeconfig {
   const root = createReader(object.root, object.path)
   const named = (part: string, name = '') => {

@@ -1,7 +1,7 @@
 import type { Change } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
 
-/** A kube-apiserver, wherever its command line and its mounts are written. */
+/** A kube-apiserver's command line and mounts, independent of the installer's file format. */
 export interface ApiServer {
   arguments: readonly Argument[]
   mounts: readonly Mount[]
@@ -11,9 +11,9 @@ export interface ApiServer {
   repeated?: readonly Path[]
   /** The folder that relative paths start from; undefined if it is not known. */
   workingDir?: string
-  /** The files and folders that a kind node gets from the computer that runs it; undefined for other nodes. */
+  /** The extraMounts of a kind cluster's nodes; undefined for other clusters. */
   nodeFiles?: readonly { containerPath: string; hostPath: string }[]
-  /** The changes of the kind cluster that give its nodes this file, from the folder in which kind runs. */
+  /** Returns the changes that mount this file into a kind cluster's nodes, from kind's working directory. */
   addNodeFile?(path: string): Change[]
   /** Some arguments or mounts are unknown: a template or another file adds them. */
   incomplete: boolean
@@ -45,13 +45,13 @@ export interface Mount {
   needsApi?: boolean
   /** The installer adds it, so it is not in the file. */
   isOwn?: true
-  /** The changes that make it another mount, with the same name. */
+  /** Returns the changes that replace this mount, keeping its name. */
   replace(mount: NewMount): Change[]
   /** The changes that remove it, with its volume unless another mount uses that. */
   remove(): Change[]
 }
 
-/** "any" can be a file or a folder. A "pod" volume is deleted with the pod. With "none", no volume has its name. */
+/** "any" is a file or a folder, "pod" is an emptyDir, and "none" means that the mount refers to an undefined volume. */
 export type MountSource = 'file' | 'folder' | 'any' | 'pod' | 'none'
 
 export interface ServerParts {

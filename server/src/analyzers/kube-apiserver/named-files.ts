@@ -13,8 +13,9 @@ export function readServerContext(object: KubernetesObject): ServerContext | und
 }
 
 /**
- * The servers whose flag names a file, or that are written in it. Only its name counts, because the folder on the node is
- * not the one in the repository. If a repository has several clusters, the nearest servers are meant.
+ * Finds the servers whose flag refers to the file at `uri`, or that set the flag and are defined in that file. Only
+ * base names are compared, because paths on the node differ from paths in the repository. If several servers match, the
+ * closest in the directory tree win.
  */
 export function findServersUsingFile(
   uri: string,
@@ -27,7 +28,10 @@ export function findServersUsingFile(
   )
 }
 
-/** The kubeconfigs that a server can mean. Others with the same name may be for another webhook. */
+/**
+ * Finds the kubeconfigs that the server's webhook flag may refer to. Only the closest count, because others with the
+ * same name may belong to another webhook.
+ */
 export function findWebhookKubeconfigs(
   server: KubernetesObject,
   objects: readonly KubernetesObject[],
@@ -40,8 +44,9 @@ export function findWebhookKubeconfigs(
 }
 
 /**
- * Whether the server reads this file as its policy, whatever it contains. The name is not enough for that: the file has to
- * be next to the server, or in a folder with the right name. Cluster API and volumes can take the content out of an object.
+ * Checks whether the server loads this file as its audit policy, regardless of the file's content. Besides having the
+ * right name, the file must be next to the server's manifest or in a folder with the right name. Always false for
+ * Cluster API and for volumes other than hostPath, where the content can come from another object.
  */
 export function isPolicyFileOfServer(server: KubernetesObject, uri: string): boolean {
   const context = server.memo(readServerContext)
@@ -72,7 +77,10 @@ export function findServerVersion(uri: string, objects: readonly KubernetesObjec
   return others.length === 0 ? version : undefined
 }
 
-/** A file can have different names in the container, on the node, and on the computer that runs a kind cluster. */
+/**
+ * Returns the paths under which each flag's file is known. They can differ between the container, the node and the host
+ * of a kind cluster.
+ */
 function pathsOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
   const context = object.memo(readServerContext)
   const pathsOf = (flag: FileFlag): string[] => {

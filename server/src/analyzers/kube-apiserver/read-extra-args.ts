@@ -11,11 +11,14 @@ interface ExtraArgument {
   value: ReturnType<typeof deref>
   path: Path
   at: Path
-  /** It is written like a word of a command line. */
+  /** The item is a plain string such as "--flag=value", instead of a name and a value. */
   isWord?: boolean
 }
 
-/** Reads both forms, whatever the version, so that only the form is reported if it is the wrong one. */
+/**
+ * Reads kubeadm's extraArgs. Accepts both the list and the mapping format, so that the wrong format causes one
+ * diagnostic and no follow-up errors. `asList` is the expected format.
+ */
 export function readExtraArgs(
   extraArgs: Node | undefined,
   path: Path,

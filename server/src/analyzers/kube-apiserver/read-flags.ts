@@ -31,7 +31,10 @@ export interface Flags {
   gates: ReadonlyMap<string, Path>
 }
 
-/** Reads the flags for auditing like github.com/spf13/pflag. Of the others, only the form is checked. */
+/**
+ * Parses the audit flags as github.com/spf13/pflag does. In the rest of the command line, it only looks for stray
+ * arguments and feature gates.
+ */
 export function readApiServerFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Flags {
   const given = new Map<string, GivenFlag>()
   const bad: BadFlag[] = []
@@ -72,12 +75,15 @@ export function readApiServerFlags(words: readonly Pick<Argument, 'text' | 'path
   return { given, bad, gates }
 }
 
-/** A word that is neither a flag nor the value of one. Words before the first flag can belong to the image's program. */
+/**
+ * Checks whether an argument is neither a flag nor a flag's value. Arguments before the first flag are tolerated,
+ * because they can belong to the image's entrypoint.
+ */
 function isStray(words: readonly Pick<Argument, 'text'>[], i: number): boolean {
   const [word, before] = [words[i]?.text ?? '', words[i - 1]?.text ?? '']
   if (word === '' || word.startsWith('-') || hasPlaceholder(variablesToPlaceholders(word))) return false
   if (!before.startsWith('-')) return /^\W*audit-[\w-]+=/.test(word)
-  // Only Boolean flags take these values, and pflag reads theirs only after "=".
+  // A separate true or false is always stray, because pflag reads boolean values only after "=".
   return (
     word === 'true' || word === 'false' || before.includes('=') || findFlagDefinition(before.slice(2)) !== undefined
   )

@@ -1,4 +1,7 @@
-/** Installers that mount the files themselves, or run kube-apiserver on the node. */
+/**
+ * Readers for k3s, RKE2 and kops. These installers mount the files themselves or run kube-apiserver directly on the
+ * node, so the whole file system is modeled as mounted.
+ */
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -43,7 +46,10 @@ function rke2Policy(config: StructReader): Argument[] {
   return config.text(key) === '' ? [] : [{ text: `--${key}=${config.text(key)}`, path, withValue }]
 }
 
-/** The dashes are optional, and an argument without a value is true. "name+=" and "name-=" extend a default. */
+/**
+ * Normalizes a k3s argument to "--name=value". The dashes are optional, and a missing value means true. "name+=" and
+ * "name-=" extend a default.
+ */
 function readK3sArgument(written: string, path: Path): Argument {
   const [name = '', ...value] = written.split('=')
   return {
@@ -53,7 +59,10 @@ function readK3sArgument(written: string, path: Path): Argument {
   }
 }
 
-/** The fields of kops are the flags in camel case, except for one plural. */
+/**
+ * Maps lowercased kops fields to flags. The fields are the flags in camel case, except for the plural in
+ * auditLogMaxBackups.
+ */
 const KOPS_FLAGS = new Map(
   Object.keys(AUDIT_FLAGS).map(name => [name.replaceAll('-', '').replace('backup', 'backups'), name]),
 )

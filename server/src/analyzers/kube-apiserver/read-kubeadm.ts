@@ -9,7 +9,10 @@ import { sourceOfHostPath } from './host-path.ts'
 import type { ApiServer, Mount, NewMount, ServerParts } from './model.ts'
 import { readExtraArgs } from './read-extra-args.ts'
 
-/** The kube-apiserver that kubeadm starts for a ClusterConfiguration. Without a version, new arguments are a list if `prefersList`. */
+/**
+ * Reads the kube-apiserver of a kubeadm ClusterConfiguration. `prefersList` selects the format of extraArgs if neither
+ * the apiVersion nor existing arguments determine it.
+ */
 export function readKubeadmApiServer(
   root: MappingNode,
   path: Path,

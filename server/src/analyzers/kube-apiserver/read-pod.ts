@@ -34,12 +34,12 @@ export function readStaticPodApiServer(root: MappingNode, path: Path): ApiServer
   const words = [...wordsOf(container, 'command'), ...wordsOf(container, 'args')]
   const list = container.given('args') ? 'args' : 'command'
   return {
-    // Earlier words belong to a program that starts it, such as go-runner.
+    // Arguments before the binary belong to a wrapper such as go-runner.
     arguments: words.slice(words.findIndex(({ text }) => PROGRAM.test(text)) + 1),
     mounts,
     misread: [],
     workingDir: container.text('workingDir') || '/',
-    // A container without any command line is a patch.
+    // A container without a command line is assumed to be a patch.
     incomplete: spec.incomplete() || container.incomplete() || words.length === 0 || names.some(hasPlaceholder),
     path: [...container.path, list],
     add: parts => addToPod(spec, container, list, parts),
@@ -51,7 +51,10 @@ const structsOf = (owner: StructReader, key: string): StructReader[] =>
 
 const PROGRAM = /^(?:[^\s=]*\/)?kube-apiserver$/
 
-/** kubeadm and most guides call the program directly; a shell around it is not read. */
+/**
+ * Checks whether the container runs kube-apiserver directly, as in kubeadm and most guides. Shell wrappers are not
+ * parsed.
+ */
 const isApiServer = (container: StructReader): boolean =>
   [...container.texts('command'), ...container.texts('args')].some(word => PROGRAM.test(word)) ||
   (container.text('name') === 'kube-apiserver' && !container.given('command'))
@@ -75,7 +78,9 @@ function volumeOf(volume: StructReader, isStatic: boolean): [string, Volume] {
   return [volume.text('name'), { source, needsApi, hostPath: host?.text('path'), path: volume.path }]
 }
 
-/** `hasSibling`: the container mounts the same volume at another path too. */
+/**
+ * Combines a volumeMount with its volume. `hasSibling` means that the container also mounts the volume at another path.
+ */
 function readMount(
   mount: StructReader,
   volumes: ReadonlyMap<string, Volume>,

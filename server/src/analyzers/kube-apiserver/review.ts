@@ -9,7 +9,9 @@ import type { Flags, GivenFlag } from './read-flags.ts'
 export interface ServerContext {
   server: ApiServer
   flags: Flags
-  /** If the object is not a server, but the kubeconfig of one: its content, and its folder in the container. */
+  /**
+   * Set if the object is a webhook kubeconfig instead of a server. `folder` is the file's directory in the container.
+   */
   webhook?: Kubeconfig & { usedBy: ServerContext; folder: string }
 }
 
@@ -21,14 +23,20 @@ export const STREAMS: ReadonlyMap<string, string> = new Map([
   ['/dev/null', 'discarded in /dev/null'],
 ])
 
-/** The flag that switches each backend on, by the prefix of its other flags. */
+/** Maps each backend's flag prefix to the flag that enables the backend. */
 export const BACKENDS = { 'audit-log-': 'audit-log-path', 'audit-webhook-': 'audit-webhook-config-file' }
 
-/** No shell removes the quotes of a word, and kube-apiserver downloads nothing. */
+/**
+ * Detects a quoted path or a URL. No shell is involved that would strip the quotes, and kube-apiserver does not
+ * download files.
+ */
 export const findPathMistake = (text: string): 'quotes' | 'url' | undefined =>
   /^["'“‘]/.test(text) ? 'quotes' : /^https?:\/\//.test(text) ? 'url' : undefined
 
-/** A flag with the absolute path of a file; undefined if it has none, or one that is not known. */
+/**
+ * Returns the flag with its value resolved to an absolute path. Undefined if the flag is unset, is not a file path, or
+ * cannot be resolved.
+ */
 export function resolveFileFlag(
   { flags, server }: ServerContext,
   name: string,
@@ -44,7 +52,7 @@ export function resolveFileFlag(
 export const isFlagFileRead = (context: ServerContext, name: string): boolean =>
   name !== 'audit-webhook-config-file' || context.server.incomplete || isServerFlagSet(context, 'audit-policy-file')
 
-/** Whether a flag is set to something; "" switches a backend off. */
+/** Checks whether a flag has a non-empty value; "" disables a backend. */
 export const isServerFlagSet = ({ flags }: ServerContext, name: string): boolean =>
   (flags.given.get(name)?.text ?? '') !== ''
 
@@ -54,7 +62,7 @@ export function flagValueOrDefault({ flags }: ServerContext, name: string, versi
   return flags.given.get(name)?.text ?? (definition ? defaultOfFlag(definition, version) : '')
 }
 
-/** The mount that a path of the container belongs to. Shorter paths are mounted first, so the longest one counts. */
+/** Finds the mount that contains a container path. The longest mount path wins. */
 export function findMountOfPath(path: string, { server }: ServerContext): Mount | undefined {
   const around = server.mounts.filter(({ mountPath }) => isWithinFolder(path, mountPath))
   return around.sort((a, b) => trimTrailingSlashes(b.mountPath).length - trimTrailingSlashes(a.mountPath).length)[0]
@@ -68,7 +76,10 @@ export const pathOnNode = (path: string, { mountPath, hostPath }: Mount): string
 export const isExactMountPath = (path: string, { mountPath }: Mount): boolean =>
   trimTrailingSlashes(path) === trimTrailingSlashes(mountPath)
 
-/** Whether the mount is a file, but the path needs a folder there. A source with the name of the file is that file. */
+/**
+ * Checks whether the path treats a mounted file as a folder. As a heuristic, an untyped mount counts as a file if the
+ * path on the node would repeat the file name, as in policy.yaml/policy.yaml.
+ */
 export const isBelowMountedFile = (path: string, mount: Mount): boolean =>
   !isExactMountPath(path, mount) &&
   (mount.source === 'file' || (mount.source === 'any' && /\/([^/]+\.[^/]+)\/\1$/.test(pathOnNode(path, mount) ?? '')))

@@ -8,7 +8,7 @@ import {
   textSchema,
 } from '../../objects/schema-terms.ts'
 
-/** Only what concerns auditing is checked, and kubeadm and the kubelet know the other fields. */
+/** Accepts any field. Only audit settings are checked; validating the rest is left to kubeadm and the kubelet. */
 export const apiServerSchema = anyStructSchema('A kube-apiserver: a static pod, or a ClusterConfiguration of kubeadm.')
 
 const strings = (...keys: string[]) => Object.fromEntries(keys.map(key => [key, textSchema(`The ${key}.`)]))

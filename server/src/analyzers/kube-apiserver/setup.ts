@@ -17,7 +17,7 @@ const LOG_ARGUMENTS = {
   'audit-log-maxsize': '100',
 }
 
-/** The policy alone, because the node has the file before the pod starts. */
+/** Mounts only the policy file, which exists on the node before the pod starts. */
 export const createPolicyMount = (path: string): NewMount => ({
   name: 'audit-policy',
   path,
@@ -25,7 +25,7 @@ export const createPolicyMount = (path: string): NewMount => ({
   readOnly: true,
 })
 
-/** The folder, because log files are renamed in it. */
+/** Mounts the log's folder, because rotation renames files in it. */
 export const createLogMount = (path: string): NewMount => ({
   name: 'audit-logs',
   path: path.slice(0, path.lastIndexOf('/')) || '/',
@@ -39,7 +39,10 @@ export const addAuditPolicyFixes = (context: ServerContext): FixPlan[] =>
     mounts: [createPolicyMount(POLICY_PATH)],
   })
 
-/** The other flags of the log are only validated once it has a path. There is no fix that stops a running server. */
+/**
+ * Returns a fix that enables the log backend. kube-apiserver validates the other log flags only once the backend is
+ * enabled, so no fix is offered if they would then prevent startup.
+ */
 export function addAuditLogFixes(context: ServerContext, version: Minor): FixPlan[] {
   const log = { name: 'audit-log-path', path: [], text: LOG_PATH, value: LOG_PATH }
   if (validateAuditFlags(new Map(context.flags.given).set(log.name, log), version).length > 0) return []
@@ -55,7 +58,7 @@ export const setUpAuditingFixes = (context: ServerContext): FixPlan[] =>
     mounts: [createPolicyMount(POLICY_PATH), createLogMount(LOG_PATH)],
   })
 
-/** Keeps the values and mounts that the server already has, and fills in empty values. */
+/** Returns a fix that adds missing flags and mounts and fills in empty flags. Existing values are kept. */
 function addMissing({ server, flags }: ServerContext, title: string, parts: ServerParts): FixPlan[] {
   const flagEntries = Object.entries(parts.arguments)
   const filled = flagEntries.flatMap(([name, value]) => {
@@ -75,7 +78,10 @@ function addMissing({ server, flags }: ServerContext, title: string, parts: Serv
 const onNodes = ({ addNodeFile }: ApiServer, mounts: readonly NewMount[]) =>
   mounts.flatMap(({ type, path }) => (type === 'File' ? (addNodeFile?.(path) ?? []) : []))
 
-/** Mounts a path of the node: instead of the mount that is exactly at `file` or at that path, or else in addition. */
+/**
+ * Returns a fix that mounts a host path. It replaces an existing mount at `file` or at the same path, and otherwise
+ * adds a mount.
+ */
 export function mountFromNodeFixes(server: ApiServer, added: NewMount, file = added.path): FixPlan[] {
   const old = server.mounts.find(mount => isExactMountPath(file, mount) || isExactMountPath(added.path, mount))
   const changes = old ? old.replace(added) : server.add({ arguments: {}, mounts: [added] })
@@ -84,7 +90,10 @@ export function mountFromNodeFixes(server: ApiServer, added: NewMount, file = ad
     : [{ title: `Mount ${added.path} from the node`, changes, outer: onNodes(server, [added]) }]
 }
 
-/** Removes the mount of a log file whose folder is mounted too. If there is no such folder, mounts it instead. */
+/**
+ * Returns a fix that replaces a log file's mount with a mount of its folder. If the folder is already mounted, it only
+ * removes the file's mount.
+ */
 export function replaceLogFileMountFixes(server: ApiServer, file: Mount, folder: NewMount): FixPlan[] {
   if (!server.mounts.some(mount => isExactMountPath(folder.path, mount)))
     return mountFromNodeFixes(server, folder, file.mountPath)
@@ -92,7 +101,7 @@ export function replaceLogFileMountFixes(server: ApiServer, file: Mount, folder:
   return changes.length === 0 ? [] : [{ title: `Remove the mount of ${file.mountPath}`, preferred: true, changes }]
 }
 
-/** Gives a flag another value. There is no fix if the value is a word of its own. */
+/** Returns a fix that changes a flag's value. Supports only the form "--name=value". */
 export function setFlagFixes(server: ApiServer, { name, path }: GivenFlag, value: string): FixPlan[] {
   const change = server.arguments.find(word => word.path === path && word.text.includes('='))?.withValue(value)
   return change ? [{ title: `Set --${name} to ${value}`, changes: [change] }] : []

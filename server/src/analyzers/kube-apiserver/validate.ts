@@ -8,7 +8,7 @@ import type { Flags, GivenFlag } from './read-flags.ts'
 
 /** A value with which kube-apiserver does not start. */
 export interface Rejection {
-  /** The flag with the value, which can be a default. */
+  /** The flag whose value is rejected. The value can be the default. */
   flag: string
   /** What is wrong, after the name of the flag. */
   problem: string

@@ -2,5 +2,8 @@ import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 
 const VARIABLE = /\$\([\w.-]+\)|\$\{[^{}]*\}|\$[A-Z_]\w*/g
 
-/** The kubelet replaces $(NAME), and clusterctl, Terraform and envsubst the other forms, so their values are unknown. */
+/**
+ * Replaces variable references with placeholders for unknown values. The kubelet expands $(NAME); clusterctl, Terraform
+ * and envsubst expand the other forms.
+ */
 export const variablesToPlaceholders = (text: string): string => text.replace(VARIABLE, PLACEHOLDER)

@@ -1,13 +1,17 @@
 /**
- * The way from a pod to kube-apiserver, for `check`, `explain` and `allow`. A client dials port 443 of the cluster IP of the
- * Service "kubernetes". Policies see the connection after that is translated to the address and the port of kube-apiserver.
+ * Models connections from a pod to kube-apiserver, for `check`, `explain` and `allow`. A client connects to port 443 of
+ * the cluster IP of the Service "kubernetes". Policies see the connection after it is translated to kube-apiserver's
+ * own address and port.
  */
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import type { Service } from '../../cluster/workload.ts'
 import type { AddressEndpoint, Endpoint } from './evaluate/endpoint.ts'
 import type { IPBlock, NetworkPolicyRule } from './model.ts'
 
-/** It has the address of a node or of a machine outside the cluster, also if it runs as a pod of kube-system. */
+/**
+ * Modeled as an address: kube-apiserver has the IP of a node or of an external machine, even if it runs as a pod in
+ * kube-system.
+ */
 export const API_SERVER: AddressEndpoint = {
   type: 'address',
   title: 'kube-apiserver',
@@ -19,10 +23,10 @@ export const API_SERVER: AddressEndpoint = {
 
 export const isApiServer = (end: Endpoint): boolean => end.type === 'address' && end.isApiServer === true
 
-/** A request can name it like a pod of this namespace. */
+/** A request can name kube-apiserver as if it were a pod in this namespace. */
 export const API_SERVER_NAMESPACE = 'kube-system'
 
-/** With Cilium, only this entity singles it out, because no range matches a node. */
+/** With Cilium, only this entity singles out kube-apiserver, because CIDRs do not match nodes. */
 export const API_SERVER_ENTITY = 'kube-apiserver'
 
 export const isApiService = (namespace: string, name: string): boolean =>
@@ -31,12 +35,18 @@ export const isApiService = (namespace: string, name: string): boolean =>
 export const findApiService = ({ services }: ManifestCluster): Service | undefined =>
   services.find(({ namespace, name }) => isApiService(namespace, name))
 
-/** Those of kubeadm, k3s, kubespray and OpenShift. The one of EKS is left out, because its network plugin does match it. */
+/**
+ * The cluster IP of the Service "kubernetes" in kubeadm, k3s, kubespray and OpenShift. EKS is omitted, because its
+ * network plugin does match the cluster IP.
+ */
 const USUAL_CLUSTER_IPS = ['10.96.0.1', '10.43.0.1', '10.233.0.1', '172.30.0.1']
 
 export const isUsualApiServiceIp = (address: string): boolean => USUAL_CLUSTER_IPS.includes(address)
 
-/** Such a block was written for kube-apiserver, but does not match it. */
+/**
+ * Checks whether an ipBlock is exactly that cluster IP. Such a block is intended for kube-apiserver, but does not match
+ * it.
+ */
 export const isOnlyApiServiceIp = ({ cidr }: IPBlock): boolean =>
   cidr.endsWith('/32') && isUsualApiServiceIp(cidr.slice(0, -'/32'.length))
 
@@ -47,19 +57,25 @@ const tcp = (port: number): TcpPort => ({ protocol: 'TCP', port })
 const SERVICE_PORT = 443
 const OWN_PORT = 6443
 
-/** Unlike 443, this port shows that a rule was written for kube-apiserver. */
+/** Checks whether a rule lists port 6443, which, unlike 443, shows that the rule is intended for kube-apiserver. */
 export const listsApiServerPort = ({ ports }: NetworkPolicyRule): boolean => ports.some(({ port }) => port === OWN_PORT)
 
 /** kube-apiserver listens on 443 in managed clusters, and on 6443 in most others. */
 const USUAL_PORTS = [SERVICE_PORT, OWN_PORT].map(tcp)
 
-/** The ports of which policies see one. Only a file with the Service tells which. */
+/**
+ * Returns the ports that kube-apiserver may listen on: the targetPort of the Service "kubernetes" if a file has it,
+ * otherwise 443 and 6443.
+ */
 export function apiServerPorts(cluster: ManifestCluster): TcpPort[] {
   const targetPort = cluster.memo(findApiService)?.ports.find(({ port }) => port === SERVICE_PORT)?.targetPort
   return typeof targetPort === 'number' ? [tcp(targetPort)] : USUAL_PORTS
 }
 
-/** Some distributions use 8443. No edit opens it, but a rule for it can be a way to kube-apiserver. */
+/**
+ * Adds 8443, which some distributions use. Edits never open that port, but an existing rule for it may allow
+ * kube-apiserver.
+ */
 export const possibleApiServerPorts = (cluster: ManifestCluster): TcpPort[] => [...apiServerPorts(cluster), tcp(8443)]
 
 /** Whether policies see one of `apiServerPorts` instead of the port that is dialed. */

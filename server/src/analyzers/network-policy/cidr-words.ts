@@ -13,7 +13,7 @@ const REJECTS = 'kube-apiserver rejects the policy'
 export function describeCidrError(error: CidrError): string {
   switch (error.fault) {
     case 'cidr-invalid':
-      return `${REJECTS}: "${truncate(error.cidr, 50)}" is not a CIDR range. ${form(error.cidr)}`
+      return `${REJECTS}: "${truncate(error.cidr, 50)}" is not a CIDR range. ${formatCidrAdvice(error.cidr)}`
     case 'cidr-not-strict':
       return looseMessage(error)
     case 'except-outside':
@@ -21,7 +21,7 @@ export function describeCidrError(error: CidrError): string {
   }
 }
 
-function form(text: string): string {
+function formatCidrAdvice(text: string): string {
   const suggestion = suggestCidr(text)
   if (suggestion !== undefined) return `Did you mean ${suggestion}?`
   if (/^[^/:]*[a-z]/i.test(text))
@@ -70,7 +70,7 @@ export function cidrErrorFixes(error: CidrError): FixPlan[] {
   }
 }
 
-/** The range as kube-apiserver reads it and, if one address may be meant, that address. */
+/** Returns fixes that write the CIDR in canonical form and, if it has host bits, as a single address. */
 export function canonicalCidrFixes(cidr: Cidr, path: Path): FixPlan[] {
   const texts = [formatNetwork(cidr), ...(cidr.address.value === cidr.first ? [] : [formatSingleAddressCidr(cidr)])]
   return texts.map((value, i) => ({
@@ -80,7 +80,10 @@ export function canonicalCidrFixes(cidr: Cidr, path: Path): FixPlan[] {
   }))
 }
 
-/** "10.0.0.1" is one address, "10.0.0.0/255.0.0.0" contains a netmask, "10.0.0.0 / 8" has spaces. */
+/**
+ * Guesses the intended CIDR for a bare address ("10.0.0.1"), a netmask ("10.0.0.0/255.0.0.0") or a text with spaces
+ * ("10.0.0.0 / 8").
+ */
 function suggestCidr(text: string): string | undefined {
   const tight = text.replace(/\s+/g, '')
   const [address = '', mask = ''] = tight.split('/')

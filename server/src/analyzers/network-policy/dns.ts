@@ -28,7 +28,8 @@ interface DnsEndpoint {
   port: number
 }
 
-function targetsIn(cluster: ManifestCluster): DnsEndpoint[] {
+/** Lists the usual endpoints of the cluster DNS, starting with the pods in kube-system. */
+function listDnsEndpoints(cluster: ManifestCluster): DnsEndpoint[] {
   const pods = (namespace: string, labels: Labels, number: number): DnsEndpoint => {
     // Many clusters also set "name". Another rule reports selectors for that label.
     const namespaceLabels = new Map([...cluster.namespaceLabels(namespace), ['name', namespace]] as const)
@@ -59,8 +60,8 @@ export function mayReachDns(
 ): boolean {
   return (
     cluster
-      .memo(targetsIn)
-      // For Cilium, a range only has addresses outside the cluster.
+      .memo(listDnsEndpoints)
+      // With Cilium, a CIDR only matches addresses outside the cluster.
       .filter(({ end }) => end.type === 'pod' || !evaluator.index.isCilium)
       .some(({ end, port }) => verdictAtPort(evaluator.side('egress', pod, end), { protocol, port }) !== 'denied') ||
     protocolsWithRule(evaluator.policies('egress', pod)).includes(protocol)
@@ -73,9 +74,12 @@ const protocolsWithRule = memoizeByObject((policies: readonly SelectedPolicy[]) 
   ),
 )
 
-/** The rule for administrators that certainly denies the cluster DNS, unless an earlier one may be meant for another DNS server. */
+/**
+ * Finds the deny rule that certainly blocks the pod from the cluster DNS. Returns undefined if an earlier rule may be
+ * intended for another DNS server.
+ */
 export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: ClusterContext): Reason | undefined {
-  const [usual, ...others] = cluster.memo(targetsIn)
+  const [usual, ...others] = cluster.memo(listDnsEndpoints)
   const port = { protocol: 'UDP', port: 53 }
   const decision = usual && evaluator.side('egress', pod, usual.end)
   if (!decision || verdictAtPort(decision, port) !== 'denied') return undefined
@@ -93,7 +97,10 @@ export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: ClusterC
   return earlier.some(rule => rule.action !== 'Deny' && mayBeForDns(rule)) ? undefined : denial
 }
 
-/** A rule for the DNS port was written for a DNS server. Whether its peers are right, other rules check. */
+/**
+ * Checks whether a rule is intended for DNS: it lists a DNS port, or allows all ports of the DNS pods. Lint rules check
+ * separately whether its peers are right.
+ */
 export const isRuleForDns = (rule: NetworkPolicyRule, protocol: DnsProtocol): boolean =>
   rule.ports.some(port => isDnsPort(port, protocol)) || isForDnsPods(rule)
 
@@ -105,7 +112,10 @@ export const isDnsPort = (port: PolicyPort, protocol: DnsProtocol): boolean =>
   (port.isAnyProtocol || protocolOfPort(port) === protocol) &&
   (port.port === 53 || port.port === 5353 || port.port === 'dns' || port.port === 'dns-tcp')
 
-/** Addresses can be reached without DNS, and pods get that of kube-apiserver from their environment. */
+/**
+ * Guesses whether the destinations of an egress rule are reached by DNS name. ipBlocks need no DNS, and pods get
+ * kube-apiserver's address from their environment.
+ */
 export function needsNames(rule: NetworkPolicyRule): boolean {
   const { peers, ports } = rule
   if (peers.length === 0) return !listsApiServerPort(rule)
@@ -126,7 +136,10 @@ const DNS_RULE = {
   ],
 }
 
-/** With labels added to its matchLabels, the peer would match no DNS pods. */
+/**
+ * Builds the egress rule for the cluster DNS. Uses matchExpressions if kustomize adds labels to each matchLabels, which
+ * would then match no DNS pods.
+ */
 export function buildDnsRule(addedLabels: Labels): Json {
   if (addedLabels.size === 0) return DNS_RULE
   const podSelector = { matchExpressions: [{ key: 'k8s-app', operator: 'In', values: ['kube-dns'] }] }
@@ -135,7 +148,7 @@ export function buildDnsRule(addedLabels: Labels): Json {
 
 export const buildDnsRuleNextTo = (object: KubernetesObject): Json => buildDnsRule(labelsAddedToSelectors(object))
 
-/** Adds a rule after the others. */
+/** Returns the fix that appends an egress rule for the cluster DNS. */
 export const allowDnsFix = (policy: NetworkPolicy, object: KubernetesObject): FixPlan => ({
   title: 'Allow DNS (kube-dns in kube-system, UDP and TCP 53)',
   changes: [{ op: 'append', path: sectionPath(policy, 'Egress'), value: buildDnsRuleNextTo(object) }],

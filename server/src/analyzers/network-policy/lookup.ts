@@ -10,9 +10,12 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { type IndexedPolicy, isTemplatedSelector, type PolicyIndex } from './evaluate/policies.ts'
 import { indexByLabels, indexBySelector } from './selector-index.ts'
 
-/** Finds objects by label fast, even in large files. Results for labels are complete, but may contain more than requested. */
+/**
+ * Indexes for finding objects by label, fast even in large files. Lookups by `Labels` are prefilters: they miss
+ * nothing, but may return false positives.
+ */
 export interface PodLookup extends ClusterLookup {
-  /** Policies whose selector may ask for no other labels than these, to compare selectors with each other. */
+  /** The policies whose matchLabels may be a subset of `labels`. Used to compare selectors with each other. */
   policies(namespace: string, labels: Labels): readonly IndexedPolicy[]
   policiesIn(namespace: string): readonly IndexedPolicy[]
   /** Whether a template or a patch decides which pods a policy of the namespace selects. */
@@ -58,7 +61,10 @@ export function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
   }
 }
 
-/** A label that is not a string also makes a workload incomplete, but it is read as it was meant. */
+/**
+ * Checks whether a template or patch may change a workload's labels. `incomplete` alone is not enough: a non-string
+ * label also sets it, but is read as intended.
+ */
 const mayGetOtherLabels = ({ incomplete, object, labels }: Workload): boolean =>
   incomplete && (!isFinalObject(object) || [...labels].flat().some(hasPlaceholder))
 

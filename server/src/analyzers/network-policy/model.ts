@@ -24,11 +24,11 @@ export interface NetworkPolicy {
   open: boolean
   /** `open`, or one of its parts is partial, so nothing can be reported about the whole policy. */
   incomplete: boolean
-  /** Only if it is read from another kind. */
+  /** Set only for admin and Cilium policies. */
   extension?: PolicyExtension
 }
 
-/** The tiers, in the order in which they decide. Cilium's policies are in that of NetworkPolicies. */
+/** The tiers in order of precedence. Cilium policies are in the NetworkPolicy tier. */
 export const TIERS = ['Admin', 'NetworkPolicy', 'Baseline'] as const
 
 export type Tier = (typeof TIERS)[number]
@@ -40,9 +40,9 @@ export interface PolicyExtension {
   priority?: number | undefined
   /** The namespaces of the pods that it selects, in addition to `podSelector`. */
   namespaceSelector?: LabelSelector | undefined
-  /** What else has to be true for it to select a pod. */
+  /** An additional condition for selecting a pod. */
   when?: Truth
-  /** It replaces `policyTypes`. */
+  /** The directions in which the policy isolates its pods. Replaces `policyTypes`. */
   isolates: readonly Direction[]
   /** It selects nodes instead of pods. */
   isForNodes?: boolean
@@ -71,17 +71,17 @@ export interface NetworkPolicyRule {
   open: boolean
   /** `open`, or one of its peers or ports is partial, so it is unknown what the rule allows. */
   incomplete: boolean
-  /** Default: Accept. Only other kinds have this and the following members. */
+  /** Default: Accept. Only admin and Cilium policies set this and the following members. */
   action?: Action
   /** Default: "rule 2". */
   label?: string
   /** Why it matches no connection, whatever `peers` and `ports` are: "has an empty list of peers". */
   noMatch?: string | undefined
-  /** What else has to be true for it to match. */
+  /** An additional condition for the rule to match. */
   when?: Truth
-  /** The settings of a proxy that filters the requests on the connections that it allows. */
+  /** The paths of the rule's layer 7 proxy settings, which filter requests on the allowed connections. */
   filters?: readonly Path[]
-  /** The patterns of the DNS names whose addresses Cilium learns through it. */
+  /** The patterns in the rule's `rules.dns`. Cilium learns the addresses of matching names. */
   lookups?: readonly string[]
 }
 
@@ -93,14 +93,14 @@ export interface Peer {
   namespaceSelector: LabelSelector | undefined
   ipBlock: IPBlock | undefined
   incomplete: boolean
-  /** Instead of the selectors and the block. Only other kinds have this and `when`. */
+  /** Replaces the selectors and the ipBlock. Only admin and Cilium policies set this and `when`. */
   target?: PeerTarget
-  /** What else has to be true for it to match. */
+  /** An additional condition for the peer to match. */
   when?: Truth
 }
 
 export type PeerTarget =
-  /** One of Cilium's names for a kind of ends: "world", "kube-apiserver". */
+  /** A Cilium entity: "world", "kube-apiserver". */
   | { type: 'entity'; name: string }
   /** `pattern` is in Cilium's syntax. */
   | { type: 'domain'; written: string; pattern: string }
@@ -124,7 +124,7 @@ export interface PolicyPort {
   port: number | string | undefined
   endPort: number | undefined
   incomplete: boolean
-  /** It is for all protocols, which only other kinds can say. */
+  /** Matches all protocols. Only admin and Cilium policies can express this. */
   isAnyProtocol?: boolean
 }
 
@@ -135,7 +135,10 @@ export const actionOfRule = ({ action }: NetworkPolicyRule): Action => action ??
 
 export const networkRuleLabel = ({ label, index }: NetworkPolicyRule): string => label ?? `rule ${index + 1}`
 
-/** The selector of a policy or a peer without one. If it is partial, a template or another file can add one. */
+/**
+ * Creates the default for a missing selector, which matches everything. `incomplete` means that a template or another
+ * file can add a selector.
+ */
 export const createEmptySelector = (path: Path, incomplete = false): LabelSelector => ({
   path,
   matchLabels: new Map(),

@@ -31,7 +31,10 @@ const cilium = defineObjectSupport<PolicyContext>({
   risks: (before, after) => treatAnyChangeAsRisk(before.object, after.object),
 })
 
-/** Adds the policies of other APIs. What `analyzer` does with a single object is then only done for NetworkPolicies. */
+/**
+ * Extends the NetworkPolicy analyzer to admin and Cilium policies, by dispatching each per-object operation on the
+ * object's API.
+ */
 export function withOtherPolicyApis(analyzer: Analyzer, storePolicy: Storage['applyDefaults']): Analyzer {
   const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin, cilium }
   const of = (object: KubernetesObject) => byApi[policyApiOf(object)]

@@ -54,7 +54,10 @@ type LabeledPod = Pick<Workload, 'namespace' | 'labels'>
 export const toPodEndpoint = ({ namespace, labels }: LabeledPod, cluster: ManifestCluster): PodEndpoint =>
   createPodEndpoint({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] })
 
-/** Policies of other engines can allow or deny whatever the evaluator says, and a gap can add further ones. */
+/**
+ * Checks whether policies that are not evaluated may affect the pod: another engine's policies, or NetworkPolicies in
+ * an unread source.
+ */
 export const isDecidedElsewhere = (
   pod: LabeledPod,
   direction: Direction,
@@ -71,8 +74,8 @@ export const selectingPoliciesAsWritten = (pod: LabeledPod, { cluster, index }: 
   )
 
 /**
- * The NetworkPolicies that isolate a pod, including those without a namespace, which may be applied to the pod's.
- * undefined if unknown values or other engines have a say.
+ * Finds the NetworkPolicies that isolate a pod, including policies without a namespace, which may be applied to the
+ * pod's namespace. Returns undefined if templates, unread sources or other engines make the result uncertain.
  */
 export function findIsolatingPolicies(
   pod: LabeledPod,
@@ -91,7 +94,7 @@ export function findIsolatingPolicies(
   return policies.filter(({ policy }) => isolatesDirection(policy, direction))
 }
 
-/** The same for the pods of a workload, which have the labels that their controller adds. */
+/** Like `findIsolatingPolicies`, for a workload's pods, including the labels that their controller adds. */
 export function policiesIsolatingWorkload(
   workload: Workload,
   direction: Direction,
@@ -111,7 +114,7 @@ export function runningPodOfWorkload(workload: Workload, { cluster }: ClusterCon
   }
 }
 
-/** What the policies of a pod say about its traffic with another end. */
+/** Evaluates the pod's own side of its traffic with a peer. */
 export const decidePodTraffic = (
   pod: PodEndpoint,
   direction: Direction,
@@ -157,7 +160,7 @@ export const selectPoliciesOfOtherKinds = (
     ? []
     : evaluator.policies(sideOfDirection(direction), pod).filter(({ indexed }) => indexed.policy.extension)
 
-/** Whether a policy of another kind may isolate a pod, or deny more than certain peers. */
+/** Checks whether an admin or Cilium policy may isolate a pod, or deny arbitrary peers rather than specific ones. */
 export function isRestrictedByOtherKind(pod: PodEndpoint, direction: Direction, context: ClusterContext): boolean {
   const isDenied = (peer: Endpoint) =>
     decidePodTraffic(pod, direction, peer, context).mayDeny.some(({ reasons }) => hasReasonOfOtherKind(reasons, 'Deny'))
@@ -171,7 +174,10 @@ export const isWorkloadUnprotected = (workload: Workload, direction: Direction, 
   policiesIsolatingWorkload(workload, direction, context)?.length === 0 &&
   !isRestrictedByOtherKind(runningPodOfWorkload(workload, context), direction, context)
 
-/** Unrelated files without a namespace all count as "default", so there a policy has to name the pods or come with them. */
+/**
+ * Guesses whether a policy that selects a workload is intended for it. Unrelated files without a namespace all end up
+ * in "default", so there the policy must select by label or be deployed with the workload.
+ */
 export const isWrittenForWorkload = (
   { policy, object }: Pick<IndexedPolicy, 'policy' | 'object'>,
   pod: Workload,

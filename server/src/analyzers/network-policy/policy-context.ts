@@ -20,14 +20,14 @@ import type { ClusterContext as PodContext } from './pod-policies.ts'
 import { createContextOfEvaluator } from './pod-policies.ts'
 import { readLatestNetworkPolicy } from './read.ts'
 
-/** A policy with everything else that the advice rules need. */
+/** A policy with the context that the lint rules need. */
 export interface PolicyContext extends ClusterContext {
   policy: NetworkPolicy
   object: KubernetesObject
   /** Whether other files are known, not only this policy. */
   hasDeployed: boolean
   areTogether: AreTogether
-  /** Its chart only prints it with values that the check has set. */
+  /** The policy is disabled in its chart, and was only rendered with values that `check` set. */
   isEnabledForCheck: boolean
 }
 
@@ -47,7 +47,10 @@ export function createPolicyContext(
   return { policy, object, hasDeployed: deployed !== undefined, areTogether, isEnabledForCheck, ...clusterContext }
 }
 
-/** All policies whose namespace a template fills in are neighbors, so that PLACEHOLDER finds them. */
+/**
+ * Builds the policy index, evaluator and caches that all checks of a cluster share. Policies with a templated namespace
+ * are in the partition PLACEHOLDER.
+ */
 export function createClusterContext(deployed: DeployedObjects): ClusterContext {
   const { partition, cluster } = deployed
   const objectsIn = (name: string) =>
@@ -74,5 +77,5 @@ function clusterContextFrom(cluster: ManifestCluster, index: PolicyIndex, deploy
 export const isOtherPolicy = ({ object }: PolicyContext, { object: otherObject }: IndexedPolicy): boolean =>
   !isSameObject(object, otherObject)
 
-/** All namespaces that a template fills in look alike, although they can differ. */
+/** False for a templated namespace. All such namespaces look alike, although they can differ. */
 export const hasKnownNamespace = ({ policy }: PolicyContext): boolean => !hasPlaceholder(policy.metadata.namespace)

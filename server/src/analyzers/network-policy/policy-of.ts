@@ -6,7 +6,7 @@ import { indexPolicies, policiesByNamespace } from './evaluate/policies.ts'
 import type { NetworkPolicy } from './model.ts'
 import { readNetworkPolicy } from './read.ts'
 
-/** Reads a policy without its problems, which do not change what it allows. */
+/** Reads a policy without validating it. */
 export const readNetworkPolicyObject = (
   { root, path, document }: KubernetesObject,
   { version, gates }: Pick<CheckContext, 'version' | 'gates'>,

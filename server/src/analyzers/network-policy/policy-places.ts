@@ -8,7 +8,7 @@ import { namespacesWithPolicies } from './evaluate/policies.ts'
 import { policyApiOf } from './kinds.ts'
 import type { NetworkPolicy, Peer } from './model.ts'
 
-/** What the policies say about namespaces. It resolves an end that the request gives without a namespace. */
+/** The namespaces that policies mention. Used to resolve an end for which the request gives no namespace. */
 export interface PolicyPlaces {
   /** The namespaces that have policies. */
   namespaces: readonly string[]

@@ -1,6 +1,7 @@
 /**
- * What an answer about a connection reads. These tests run before objects are validated and joined into a cluster, so they
- * err on the side of "yes". The evaluator has the last word.
+ * Declares which objects and gaps (unread sources) are relevant to a connection query. These filters run before objects
+ * are validated and grouped into clusters, so they err on the side of inclusion. The evaluator makes the final
+ * decision.
  */
 
 import type { ConnectionOutcome } from '../../api/explanation.ts'
@@ -32,8 +33,9 @@ export const networkPolicyReads: Reads = {
 const OVERRIDING_KINDS = ['Namespace', ...CLUSTER_WIDE_KINDS]
 
 /**
- * A further NetworkPolicy can isolate a pod that none selects, and allow what the others deny. It takes no allowed
- * connection away. The other kinds can, but they only count for a gap that is known to have them.
+ * Finds the gaps that could change a connection's verdict. An unread NetworkPolicy can isolate an unselected pod or
+ * allow a denied connection, but cannot override an allow rule. Other kinds can, but only count if a gap is known to
+ * contain them.
  */
 function findConnectionGaps(
   gaps: readonly Gap[],
@@ -62,7 +64,7 @@ function findConnectionGaps(
 
 /** How gaps can affect the egress or the ingress of a connection. */
 interface SideGaps {
-  /** The gaps that can add a NetworkPolicy to this side. There are none if a rule decides that none can override. */
+  /** The gaps that can add a NetworkPolicy to this side. Empty if no NetworkPolicy can override the deciding rule. */
   policyGaps: readonly Gap[]
   /** The gaps that have a policy of Cilium. Its deny rules can close any connection, so they always count. */
   ciliumGaps: readonly Gap[]
@@ -71,7 +73,7 @@ interface SideGaps {
   canChange: boolean
 }
 
-/** `gaps` are those that can be in the namespace of the pod on this side. */
+/** Determines how gaps can affect one side. `gaps` must already be filtered to the namespace of that side's pod. */
 function describeSide(
   direction: 'egress' | 'ingress',
   gaps: readonly Gap[],
@@ -109,7 +111,10 @@ export const requiresLabel = (policy: KubernetesObject): boolean =>
 const ADDED_LABEL =
   /^(?:reserved:|io\.kubernetes\.|io\.cilium\.|(?:batch|statefulset|apps)\.kubernetes\.io\/|job-name$|controller-|pod-template-)/
 
-/** What a policy's selector requires of the labels of a pod. If that is not known, it requires nothing, and selects any pod. */
+/**
+ * Returns the label requirements of a policy's own selector. An uncertain selector gives no requirements, and so
+ * matches any pod.
+ */
 function podRequirements(policy: KubernetesObject) {
   // A template can choose between selectors, and a policy of Cilium can have further ones in "specs".
   if (!isFinalObject(policy) || createReader(policy.root, policy.path).given('specs')) return []

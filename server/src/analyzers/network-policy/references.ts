@@ -9,7 +9,7 @@ import { namespaceOfPolicy } from './defaults.ts'
 import { allPolicyRules } from './parts.ts'
 import { readLatestNetworkPolicy } from './read.ts'
 
-/** The selectors of a policy, which lead to workloads and Namespaces. */
+/** Lists a policy's selectors as references to the workloads and Namespaces that they match. */
 export function selectorReferences(object: KubernetesObject, _: unknown, cluster: ManifestCluster): Reference[] {
   if (object.kind !== 'NetworkPolicy' || !object.apiVersion?.startsWith('networking.k8s.io/')) return []
   const policy = object.memo(readLatestNetworkPolicy)

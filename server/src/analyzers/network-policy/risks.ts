@@ -6,14 +6,15 @@ import { isolatesDirection, namespaceOfPolicy } from './defaults.ts'
 import { coversPeers, coversPorts, coversRule } from './lint/covers.ts'
 import { type Direction, type NetworkPolicy, type NetworkPolicyRule, type Peer, rulesForDirection } from './model.ts'
 
-/** The connections that would be allowed after the change, and are not before it. */
+/** Finds the places where a change to a policy may allow connections that were denied before. */
 export function findNetworkRisks(before: NetworkPolicy, after: NetworkPolicy): Risk[] {
   const riskAt = (at: Path, would: FixRisk = 'allow more'): Risk => ({ would, at })
   if (areModelsEqual(before, after)) return []
   if (before.incomplete || after.incomplete) return [riskAt(before.path, 'depend on a template')]
   const isSamePlace =
     before.metadata.name === after.metadata.name && namespaceOfPolicy(before) === namespaceOfPolicy(after)
-  // Pods that the policy leaves are no longer isolated; to pods that it takes in, others may have allowed less.
+  // Either way this can allow more: deselected pods lose their isolation, and newly selected pods gain the policy's
+  // rules.
   if (!isSamePlace || !areModelsEqual(before.podSelector, after.podSelector)) return [riskAt(before.path)]
   return DIRECTIONS.flatMap(direction => {
     const [old, now] = [rulesForDirection(before, direction), rulesForDirection(after, direction)]

@@ -9,7 +9,7 @@ import { findSelectedNamespaces } from './lookup.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
 import type { PolicyInCluster } from './pod-policies.ts'
 
-/** Pods that the policy selects: those in the files, or else a made-up one with the labels of the selector. */
+/** Returns the known pods that the policy selects. The fallback is a sample pod with the selector's labels. */
 export function selectedPods(context: PolicyInCluster): PodEndpoint[] {
   const { policy, cluster } = context
   const known = selectedWorkloads(context).filter(({ incomplete }) => !incomplete)
@@ -24,7 +24,9 @@ export function selectedPods(context: PolicyInCluster): PodEndpoint[] {
   ]
 }
 
-/** The evaluator keeps its results for an endpoint, so all policies share them. */
+/**
+ * Caches one endpoint per workload. The evaluator caches by endpoint identity, so all policies then share its results.
+ */
 export const createEndpointCache = (cluster: ManifestCluster) =>
   memoize((workload: Workload): PodEndpoint => {
     const { namespace, labels, ports, hostNetwork } = workload
@@ -35,7 +37,10 @@ export const createEndpointCache = (cluster: ManifestCluster) =>
     }
   })
 
-/** Pods for the selectors of a policy for administrators: those in the files, or else one with only the labels that they need. */
+/**
+ * Returns the known pods that an admin policy's subject or peer selects. The fallback is a sample pod with only the
+ * required labels.
+ */
 export function samplePods(peer: Peer, context: PolicyInCluster): PodEndpoint[] {
   const { podSelector, namespaceSelector } = peer
   if (!podSelector || !namespaceSelector) return []
@@ -79,7 +84,7 @@ export function podsMatchingPeer(peer: Peer, context: PolicyInCluster): readonly
   const [first = [], ...others] = namespacesOfPeer(peer, context).map(name =>
     podSelector ? lookup.workloads(name, podSelector) : cluster.workloadsIn(name),
   )
-  // Usually there is one namespace, and its list can be long.
+  // Avoid copying a long list in the usual case of one namespace.
   return others.length === 0 ? first : [first, ...others].flat()
 }
 

@@ -25,15 +25,18 @@ export function indexByLabels<T>(
   }
 }
 
-/** Finds selectors by labels: returns those whose first condition the labels meet, which may be too many. */
+/**
+ * Indexes items by the first label that their selector requires. The returned lookup is a prefilter: callers must still
+ * test the whole selector.
+ */
 export function indexBySelector<T>(
   items: readonly T[],
-  wishesOf: (item: T) => Labels,
+  requiredLabelsOf: (item: T) => Labels,
 ): (labels: Labels) => readonly T[] {
   const buckets = new Map<string, T[]>()
   const others: T[] = []
   for (const item of items) {
-    const [first] = wishesOf(item)
+    const [first] = requiredLabelsOf(item)
     if (first) add(buckets, word(...first), item)
     else others.push(item)
   }

@@ -15,14 +15,16 @@ export interface EffectiveRule {
 /** The rules of a role after aggregation. */
 export interface AggregatedRules {
   rules: readonly EffectiveRule[]
-  /** INPUT_LIMITS.aggregation applies, so the role can have other rules. */
+  /** Whether aggregation stopped at INPUT_LIMITS.aggregation, so `rules` may be incomplete. */
   isCut: boolean
 }
 
 /**
- * The rules that the aggregation controller writes (pkg/controller/clusterroleaggregation): for one selector after
- * the other, the rules of the ClusterRoles that it selects, in the order of their names, each rule once. A role's own rules
- * are overwritten, unless nothing is collected: the controller's server-side apply then has no rules. Each role is computed once, on demand; roles that select each other get the rules in the file.
+ * Returns a cached function that computes a role's rules after ClusterRole aggregation.
+ * It mirrors pkg/controller/clusterroleaggregation: for each selector, it collects the rules of the matching
+ * ClusterRoles in name order, without duplicates. These replace the role's own rules, unless nothing is collected,
+ * because the controller's server-side apply then has no rules. If roles select each other, the cycle is broken with
+ * the rules as written in the file.
  */
 export function createAggregation(
   roles: readonly IndexedRole[],
@@ -74,7 +76,7 @@ export function createAggregation(
 const aggregationOf = (role: AnyRole | undefined): AggregationRule | undefined =>
   role?.kind === 'ClusterRole' ? role.aggregationRule : undefined
 
-/** A ClusterRole whose rules others get; `role` if it is in the files. */
+/** A ClusterRole that an aggregationRule can select. `role` is set if it is defined in the files. */
 interface AggregatedRole {
   model: AnyRole
   role?: IndexedRole

@@ -25,7 +25,9 @@ import { validateRole } from './validate-role.ts'
 /** The first version that validates the values of matchExpressions. */
 const CHECKS_SELECTOR_VALUES: Minor = 26
 
-/** The object, and every error that kubectl and kube-apiserver would report for it. */
+/**
+ * Parses an RBAC object into its model, and returns every error that kubectl and kube-apiserver would report for it.
+ */
 export function analyzeRbacObject(
   object: KubernetesObject,
   context: ServerContext,
@@ -75,7 +77,7 @@ const toFinding = ({ of, error }: AnyRbacError): Finding =>
   of === 'rbac' ? rbacErrorToFinding(error) : selectorFinding(error)
 
 /** API versions that were removed in Kubernetes 1.22. */
-const FORMER = { [`${RBAC_GROUP}/v1beta1`]: '1.22', [`${RBAC_GROUP}/v1alpha1`]: '1.22' }
+const REMOVED_API_VERSIONS = { [`${RBAC_GROUP}/v1beta1`]: '1.22', [`${RBAC_GROUP}/v1alpha1`]: '1.22' }
 
 /** The apiVersion and kinds that are valid for an object; without a kind, its fields determine the expected one. */
 function servedAs(object: KubernetesObject): ServedAs {
@@ -83,5 +85,9 @@ function servedAs(object: KubernetesObject): ServedAs {
   if (suggestion === 'ServiceAccount') return { apiVersion: 'v1', kinds: [suggestion], former: {} }
   const isSuggested = object.kind === undefined && isRbacKindCertain(object.root)
   const others = RBAC_KINDS.filter(kind => kind !== suggestion)
-  return { apiVersion: `${RBAC_GROUP}/v1`, kinds: isSuggested ? [suggestion] : [suggestion, ...others], former: FORMER }
+  return {
+    apiVersion: `${RBAC_GROUP}/v1`,
+    kinds: isSuggested ? [suggestion] : [suggestion, ...others],
+    former: REMOVED_API_VERSIONS,
+  }
 }

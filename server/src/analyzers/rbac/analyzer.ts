@@ -27,7 +27,7 @@ import { applyRbacDefaults } from './stored.ts'
 
 const analyzeOnce = validateOnce(analyzeRbacObject)
 
-/** Roles, bindings and service accounts. */
+/** The analyzer for roles, bindings and service accounts. */
 export default defineAnalyzer<RbacContext>({
   id: 'rbac',
   title: 'RBAC',

@@ -17,7 +17,7 @@ export interface DefaultRole {
 
 const AGGREGATE = 'rbac.authorization.k8s.io/aggregate-to-'
 
-/** The roles that have the rules of the ClusterRoles with their label, and the role that has theirs. */
+/** Maps each aggregated default role to the role that it is itself aggregated into. */
 const AGGREGATED: ReadonlyMap<string, string | undefined> = new Map([
   ['admin', undefined],
   ['edit', 'admin'],
@@ -29,7 +29,7 @@ export const USER_FACING_ROLES: readonly { name: string; weaker: string | undefi
   (name, i, names) => ({ name, weaker: names[i + 1] }),
 )
 
-/** By "ClusterRole NAME" or "Role NAMESPACE/NAME". */
+/** Returns a version's default roles, keyed by "ClusterRole NAME" or "Role NAMESPACE/NAME". */
 export const defaultRolesAt: (version: Minor) => ReadonlyMap<string, DefaultRole> = memoize(version => {
   const roles = Array.from(AGGREGATED, ([name, above]) =>
     defaultRole(name, above, version, { aggregationRule: aggregating(name) }),
@@ -42,6 +42,7 @@ export const defaultRolesAt: (version: Minor) => ReadonlyMap<string, DefaultRole
   return new Map(roles)
 })
 
+/** Builds one entry of `defaultRolesAt`. `above` is the role that this role is aggregated into. */
 function defaultRole(
   /** "NAME" or "NAMESPACE/NAME". */
   key: string,
@@ -79,8 +80,8 @@ const aggregating = (name: string): AggregationRule => ({
 })
 
 /**
- * Whether installed operators usually add rules for such a request to a default role: those for their own resources to
- * admin, edit and view.
+ * Checks whether an installed operator may have extended a default role to allow the request. Operators usually
+ * aggregate rules for their custom resources into admin, edit and view.
  */
 export const canOperatorsExtendRole = (
   { kind, metadata }: AnyRole,
@@ -107,7 +108,9 @@ export function isDefaultRbacObject(object: KubernetesObject, version: Minor): b
   )
 }
 
-/** The weakest default role that gets the rules of this one. The stronger ones include it. */
+/**
+ * Returns the weakest of view, edit and admin that this role is aggregated into. The stronger roles inherit its rules.
+ */
 export const findAggregationTarget = ({ kind, metadata }: AnyRole): string | undefined =>
   [...AGGREGATED.keys()].findLast(
     name => kind === 'ClusterRole' && metadata.labels.get(`${AGGREGATE}${name}`) === 'true',

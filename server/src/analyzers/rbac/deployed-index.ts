@@ -8,7 +8,9 @@ import { isGuardedByAnyWebhook, isGuardedObject } from './sdewan/guarded-object.
 export const getDeployedRbacIndex = (object: KubernetesObject, { deployed }: CheckContext): RbacIndex =>
   deployed ? deployed().memo(indexDeployedRbac) : indexRbac([object])
 
-/** Without the object itself, whose last word is incomplete in the files while it is being typed. */
+/**
+ * Indexes the target's RBAC objects except this one. Completion uses it, so that the word being typed is not suggested.
+ */
 export const indexOtherRbacObjects = (object: KubernetesObject, { deployed }: CheckContext): RbacIndex =>
   indexRbac(
     (deployed?.().objects ?? []).filter(
@@ -19,7 +21,7 @@ export const indexOtherRbacObjects = (object: KubernetesObject, { deployed }: Ch
 const isSamePlace = (a: KubernetesObject, b: KubernetesObject): boolean =>
   a.uri === b.uri && a.index === b.index && `${a.outerPath} ${a.path}` === `${b.outerPath} ${b.path}`
 
-/** For `deployed.memo`. */
+/** Indexes a target's RBAC objects. Pass it to `deployed.memo` to cache the result. */
 export const indexDeployedRbac = ({ objects }: DeployedObjects): RbacIndex =>
   indexRbac(objects.filter(object => !isGuardedByAnyWebhook(object)))
 

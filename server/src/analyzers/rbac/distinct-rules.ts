@@ -5,6 +5,6 @@ import type { PolicyRule } from './model.ts'
 
 export const roleRuleKey = memoizeByObject(serializeRoleRule)
 
-/** The key does not say whether a template fills in a part, so such a rule is only equal to itself. */
+/** Removes duplicate rules. Incomplete rules are compared by identity, because the key omits their templated parts. */
 export const distinctRoleRules = (rules: readonly PolicyRule[]): PolicyRule[] =>
   distinctBy(rules, rule => (rule.incomplete ? rule : roleRuleKey(rule)))

@@ -39,8 +39,8 @@ function fieldIn(root: MappingNode, outer: string, key: string): Field | undefin
 }
 
 /**
- * `roleRef`, an aggregationRule, or `rules[].apiGroups` in something with a kind or metadata: no other built-in kind of
- * Kubernetes has these.
+ * Detects an RBAC object by fields that no other built-in kind has: `roleRef`, or, in a document with a kind or
+ * metadata, `aggregationRule` or `rules[].apiGroups`.
  */
 export function looksLikeRbac(root: MappingNode): boolean {
   if (deref(fieldOf(root, 'roleRef')?.value)?.type === 'mapping') return true

@@ -31,7 +31,7 @@ import { bucketResources, resolveBucketNames } from './sdewan/names.ts'
 
 export const ROLE_FORM: ListForm = { live: LIVE_PATTERN, grants: true, anyGroupSince: 0 }
 
-/** The lists of a role, for the rules that audit policies and roles share. */
+/** Adapts a role or binding to `AccessLists`, the input of the lint rules that RBAC shares with audit policies. */
 export function accessListsOfRole(context: RbacContext, minor: Minor): AccessLists<RuleResources> {
   const inCore = reportedAsCoreGroup(context)
   const others = once(() => listRulesOfRoleHolder(context))
@@ -65,6 +65,10 @@ export function accessListsOfRole(context: RbacContext, minor: Minor): AccessLis
   return lists
 }
 
+/**
+ * Checks whether `rule` grants at least the fraction `share` of another rule's verbs on a resource, including a write
+ * if the other rule has one.
+ */
 const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: PolicyRule, share: number): boolean =>
   rule.resourceNames.length === 0 &&
   rule.apiGroups.includes(group) &&
@@ -74,7 +78,7 @@ const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: Po
 
 const hasWrites = (verbs: readonly string[]): boolean => !verbs.every(isReadVerb)
 
-/** Without the lists of rules with mistakes, which have to be corrected first. */
+/** Yields the lists to check for duplicates. Skips faulty rules, which have to be corrected first. */
 function* repeatable(context: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {
   for (const { rule } of listUntemplatedRules(context).filter(({ rule }) => !faulty.has(rule))) {
     for (const list of RULE_LISTS) {

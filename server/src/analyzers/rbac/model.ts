@@ -48,7 +48,7 @@ export interface PolicyRule {
   incomplete: boolean
 }
 
-/** A rule that is in no file. */
+/** Converts plain lists to a `PolicyRule` without a source location. */
 export const toPolicyRule = (rule: GrantedRule): PolicyRule => {
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   const lists = { verbs: [...verbs], apiGroups: [...apiGroups], resources: [...resources] }

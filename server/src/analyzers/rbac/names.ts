@@ -14,7 +14,7 @@ export const SUBJECT_WORDS: Readonly<Record<string, string>> = {
 
 export const SUBJECT_KINDS: readonly string[] = ['ServiceAccount', 'User', 'Group']
 
-/** What the lock of client-go needs. */
+/** The permissions that client-go's leader election needs. */
 export const LEASE_RULE = {
   apiGroups: ['coordination.k8s.io'],
   resources: ['leases'],

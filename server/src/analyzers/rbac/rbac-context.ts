@@ -3,7 +3,7 @@ import type { CheckContext } from '../context.ts'
 import type { AnyObject } from './model.ts'
 import type { SupersededErrors } from './sdewan/superseded.ts'
 
-/** An object with everything that the advice rules check. */
+/** The input of the RBAC lint rules: one object and its context. */
 export interface RbacContext {
   model: AnyObject
   object: KubernetesObject

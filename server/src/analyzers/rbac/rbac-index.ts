@@ -68,7 +68,7 @@ export interface RbacIndex {
   role(namespace: string, name: string): IndexedRole | undefined
   /** The one place that resolves a roleRef, for answers and for rules. */
   roleOf(binding: IndexedBinding): GrantedRole
-  /** The same for a binding in this namespace that is not in the files. */
+  /** Like `roleOf`, for a binding in this namespace that is not in the files. */
   resolve(roleRef: RoleName, namespace: string): GrantedRole
   /** The rules that a binding is known to grant: none if a template can choose any role. */
   grantedRules(binding: IndexedBinding): readonly EffectiveRule[]
@@ -104,9 +104,10 @@ export function toLocatedObject<Model extends RbacObject>(
 
 const readPlaced = (object: KubernetesObject): LocatedObject => toLocatedObject(object, readRbac(object))
 
-/** The default roles are those of the version. */
+/** Builds the index that resolves roleRefs, aggregation and subjects. `version` selects the default roles. */
 export function indexRbac(objects: readonly KubernetesObject[], version: Minor = NEWEST): RbacIndex {
-  // A hover only needs the role of its binding, and a platform has thousands of other bindings.
+  // Only roles are parsed eagerly. A hover needs just its binding's role, and a large repository has thousands of
+  // bindings.
   const mayBeRole = ({ kind }: KubernetesObject) =>
     !['RoleBinding', 'ClusterRoleBinding', 'ServiceAccount'].includes(kind ?? '')
   const roles = objects
@@ -117,7 +118,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   const bindings = once(() => clusterWideFirst(placed().filter(isIndexedBinding)))
   // If several have the same name, the last one counts, as with kubectl apply.
   const byKey = new Map(roles.map(role => [keyOfRole(role), role]))
-  // A cluster lists all objects of these kinds, or none. Its default roles are among them, unless they were deleted.
+  // A live cluster returns all objects of a kind, or none. They include its default roles, unless these were deleted.
   const isStored = (kind: string) => objects.some(object => object.isStored && object.kind === kind)
   const isComplete = isStored('ClusterRole') && isStored('ClusterRoleBinding')
   const isOfCluster = objects.some(object => object.isStored)
@@ -138,7 +139,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   const byRole = once(() => groupBy(bindings(), ({ model, namespace }) => roleKey(model.roleRef, namespace)))
   const resolve = (roleRef: RoleName, namespace: string, isKnown = isComplete): GrantedRole => {
     const key = roleKey(roleRef, namespace)
-    const grantedRole = given(roleRef, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
+    const grantedRole = toGrantedRole(roleRef, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
     if (grantedRole.role) return grantedRole
     return {
       ...grantedRole,
@@ -203,7 +204,8 @@ const keyOfRole = ({ model, namespace }: IndexedRole): string => objectKey(model
 const roleKey = (roleRef: RoleName, namespace: string): string =>
   objectKey(roleRef.kind, roleRef.kind === 'Role' ? namespace : '', roleRef.name)
 
-function given(
+/** Builds the `GrantedRole` for a roleRef. `role` is the role that it resolves to, if any. */
+function toGrantedRole(
   roleRef: RoleName,
   role: IndexedRole | DefaultRole | undefined,
   namespace: string,

@@ -1,6 +1,7 @@
 /**
- * What an answer about a permission reads. These tests run before objects are validated and joined into a cluster, so they
- * err on the side of "yes". The evaluator has the last word.
+ * Determines which objects and gaps (sources that could not be read) can affect a permission query. These prefilters
+ * run before objects are validated and joined into a cluster, so they err on the side of inclusion. The evaluator makes
+ * the final decision.
  */
 
 import { memoize } from '../../base/memoize.ts'
@@ -21,8 +22,8 @@ export const rbacReads: Reads = {
 }
 
 /**
- * Whether a gap can have a binding for the request. This is a heuristic: an unknown chart is assumed to bind only accounts
- * of its own namespace, anyone within that namespace, and the participants that its values list.
+ * Checks whether a gap may contain a binding for the request. This is a heuristic: an unknown chart is assumed to bind
+ * only accounts of its own namespace, anyone within that namespace, and the subjects that its values list.
  */
 function canGrant({ scope, object }: Gap, { participants, request }: GapQuestion): boolean {
   const askedNamespace =
@@ -33,7 +34,7 @@ function canGrant({ scope, object }: Gap, { participants, request }: GapQuestion
   if (!canScopeHold(scope, { kinds: CLUSTER_SCOPED }))
     return askedNamespace ? canScopeHold(scope, { namespaces: [askedNamespace] }) : isInAnyNamespace
   const named = participants.filter(isNamedParticipant)
-  // Its accounts can be among all who have a permission.
+  // A query for all holders of a permission may include the gap's accounts.
   if (request === undefined && named.length === 0) return true
   if (scope.accounts) return named.some(({ type, name = '' }) => type === 'account' && scope.accounts?.includes(name))
   if (scope.namespaces.type === 'all') return true
@@ -72,7 +73,7 @@ function aggregationLabelsOf(roles: ReadonlySet<string>, aggregated: readonly Ku
     ? builtIn.map(name => `rbac.authorization.k8s.io/aggregate-to-${name}`)
     : []
   const keys = new Set(ofBuiltIn)
-  // A role that is collected can collect further ones.
+  // Aggregation is transitive, so iterate to a fixed point.
   for (let count = -1; count < keys.size; ) {
     count = keys.size
     const collecting = aggregated.filter(

@@ -108,7 +108,9 @@ function groupsFix(rule: PolicyRule): FixPlan[] {
   return [{ title, preferred: true, changes: [change] }]
 }
 
-/** Changes to the intended word, or offers every valid one. A missing word cannot be changed. */
+/**
+ * Returns the fixes for an invalid kind: the nearest valid kind, or else every valid kind. A missing kind gets no fix.
+ */
 function kindFixes(written: string, words: readonly string[], error: RbacError): FixPlan[] {
   if (written === '' || (written === 'Role' && words.length === 1)) return []
   const suggestion = findNearestWord(written, words)

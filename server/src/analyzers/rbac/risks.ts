@@ -19,14 +19,14 @@ import type { RbacContext } from './rbac-context.ts'
 import { readBucketAnnotation } from './sdewan/annotation.ts'
 import { resolveBucketNames } from './sdewan/names.ts'
 
-/** The rights that a subject would gain by the change, and the entries that a role would lose. */
+/** Returns the risks of an edit to an RBAC object: it could grant more, or remove entries from a role. */
 export function findRbacRisks(before: RbacContext, after: RbacContext): Risk[] {
   const [old, now] = [before.model, after.model]
   if (areModelsEqual(old, now)) return []
   const isRejected = [...before.verdicts.values()].some(({ fatal }) => fatal)
   if (isRejected) return findRisksBeyondCorrection(before.object.root, after.object.root, old.path)
   if (old.incomplete || now.incomplete) return [{ would: 'depend on a template', at: old.path }]
-  if (old.kind !== now.kind || !isSamePlace(old, now)) return [grantAt(old.path)]
+  if (old.kind !== now.kind || !hasSameNameAndNamespace(old, now)) return [grantAt(old.path)]
   return [
     ...metadataRisks(before, after),
     ...(isRoleModel(old) && isRoleModel(now) ? roleRisks(old, now) : []),
@@ -36,23 +36,26 @@ export function findRbacRisks(before: RbacContext, after: RbacContext): Risk[] {
 
 const grantAt = (at: Path): Risk => ({ would: 'grant more', at })
 
-/** A binding finds a role, and a subject an account, by name and namespace. */
-const isSamePlace = (a: AnyObject, b: AnyObject): boolean =>
+/** Checks whether the name and namespace are unchanged. Bindings refer to roles and service accounts by both. */
+const hasSameNameAndNamespace = (a: AnyObject, b: AnyObject): boolean =>
   a.metadata.name === b.metadata.name &&
   (a.kind === 'GuardedObject' || b.kind === 'GuardedObject'
     ? a.metadata.namespace === b.metadata.namespace
     : namespaceOfRbacObject(a) === namespaceOfRbacObject(b))
 
 /**
- * Annotations that give rights: those of service accounts alone name a role in a cloud, and the first one makes
- * kube-apiserver add what its default roles and bindings lack.
+ * Annotations that grant permissions. autoupdate makes kube-apiserver restore its default roles and bindings, and the
+ * annotations for service accounts name cloud roles.
  */
 const GRANTING: ReadonlySet<string> = new Set([
   'rbac.authorization.kubernetes.io/autoupdate',
   ...KNOWN_ANNOTATIONS.filter(isOnlyForAccounts).map(({ key }) => key),
 ])
 
-/** Labels aggregate a role into others, and say who can write a guarded object. */
+/**
+ * Finds label and annotation changes that can grant more. Labels control aggregation, and who can write a guarded
+ * object.
+ */
 function metadataRisks(before: RbacContext, after: RbacContext): Risk[] {
   const [old, now] = [before.model.metadata, after.model.metadata]
   const hasNew = (a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>, keys?: ReadonlySet<string>) =>
@@ -91,7 +94,10 @@ function roleRisks(before: AnyRole, after: AnyRole): Risk[] {
 
 const NO_PLACE = { path: undefined, index: undefined }
 
-/** Covers of k8s.io/component-helpers (auth/rbac/validation): each right of the rule is one that some rule grants. */
+/**
+ * Checks whether `rules` together grant every permission of `rule`, like Covers in k8s.io/component-helpers
+ * (auth/rbac/validation).
+ */
 function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
   if (rules.some(otherRule => roleRuleCovers(otherRule, rule))) return true
   const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = rule

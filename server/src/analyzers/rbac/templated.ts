@@ -2,7 +2,10 @@ import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { isTemplateOutputAt } from '../../yaml/template/written.ts'
 import type { IndexedBinding, Subject } from './model.ts'
 
-/** The subjects, and one that can be anyone if a template writes whole subjects. */
+/**
+ * Returns the binding's subjects, plus a placeholder subject that can match anyone if a template generates whole
+ * subjects.
+ */
 export function listPossibleSubjects({ object, model: { subjects, path } }: IndexedBinding): readonly Subject[] {
   if (!isTemplateOutputAt(object.root, 'subjects')) return subjects
   const anyone = { kind: PLACEHOLDER, name: PLACEHOLDER, namespace: '', apiGroup: '', incomplete: true }

@@ -16,8 +16,8 @@ export interface ServedAs {
 }
 
 /**
- * What kubectl checks in apiVersion and kind before it sends an object: both are required, and the server must serve them.
- * They are case-sensitive. At most one finding.
+ * Validates apiVersion and kind as kubectl does before it sends an object: both are required and case-sensitive, and
+ * the server must serve them. Returns at most one finding.
  */
 export function typeHeaderFindings(object: KubernetesObject, served: ServedAs): Finding[] {
   const { apiVersion, kind, implied, path } = object

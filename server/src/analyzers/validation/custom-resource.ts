@@ -1,4 +1,6 @@
-/** What kube-apiserver does with a custom resource, apart from its metadata and the types of its values. */
+/**
+ * Mirrors how kube-apiserver validates and defaults a custom resource. Metadata and value types are checked elsewhere.
+ */
 import { formatCount, listAnd, listOr, truncate } from '../../base/wording.ts'
 import type { FieldError } from '../../kubernetes/field-error.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
@@ -27,11 +29,11 @@ export interface Part {
 export interface CustomRules {
   /** The errors of patterns and CEL rules. */
   check(part: Part): Finding[]
-  /** Values that other versions have for the same thing. */
+  /** Maps enum values of other API versions to their equivalents, for quick fixes. */
   synonyms: ReadonlyMap<string, string>
 }
 
-/** The errors in the constraints of a schema, and in `rules`. */
+/** Validates every value of the object against the schema's constraints and the custom `rules`. */
 export function constraintFindings(object: KubernetesObject, schema: Schema, rules: CustomRules): Finding[] {
   const findings: Finding[] = []
   const visit = (written: Node, schema: Schema | undefined, path: Path): void => {
@@ -56,7 +58,7 @@ const errorAt = ({ path }: KubernetesObject, type: FieldError['type'], at: Place
   at,
 })
 
-/** `reason` follows the path of the part: "must be …". */
+/** Builds the finding for a rejected value. In the message, `reason` follows the value's path: "must be …". */
 export function rejectedPartFinding(
   part: Part,
   type: FieldError['type'],

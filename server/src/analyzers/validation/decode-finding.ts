@@ -23,7 +23,8 @@ const NAMES: Record<RequiredType, string> = {
 type WrongType = Extract<StructureProblem, { type: 'Decode' }>
 
 /**
- * A value of the wrong type. The server's decoder rejects the whole object, or audit policy file, which is `thing`.
+ * Builds the finding for a value of the wrong type. `thing` names what kube-apiserver rejects as a whole: the object,
+ * or the audit policy file.
  */
 export function wrongTypeFinding(
   object: KubernetesObject,

@@ -7,7 +7,10 @@ import { atKey } from '../../yaml/path.ts'
 import { valueBelow } from '../../yaml/template/written.ts'
 import type { Finding } from '../finding.ts'
 
-/** The labels of a selector whose value is null. `selected` is what it selects, in the plural. */
+/**
+ * Reports matchLabels entries with a null value, which kubectl apply drops. `selected` names the selected objects in
+ * the plural: "ClusterRoles".
+ */
 export function nullLabelFindings(object: KubernetesObject, selector: LabelSelector, selected: string): Finding[] {
   const { root, document } = object
   // In a patch, null removes the label.

@@ -45,7 +45,7 @@ function messageOf(error: ObjectMetaError, kind: string): string {
   }
 }
 
-/** A script may look for a word in capitals to replace it, so such a name is not changed automatically. */
+/** An uppercase name may be a placeholder that a script replaces, so its fix is not applied automatically. */
 const renameFix = (error: ObjectMetaError, name: string, corrected: string): FixPlan =>
   replaceValueFix(error, corrected, !/[A-Z]{2}/.test(name))
 

@@ -7,9 +7,9 @@ import type { StructureProblem } from './structure.ts'
 import { type FindMisplaced, unknownFieldFinding } from './unknown-field.ts'
 
 /**
- * Problems in the structure of an object that kubectl sends with fieldValidation=Strict. The server never gets
- * duplicate keys, because kubectl keeps only the last one when it converts YAML to JSON. So a key may override one from
- * "<<".
+ * Converts a structure problem to findings, for an object that kubectl sends with fieldValidation=Strict. Duplicate
+ * keys are not fatal, because kubectl keeps only the last value when it converts YAML to JSON. Overriding a key that
+ * "<<" merged is not reported.
  */
 export function structureFindings(
   object: KubernetesObject,

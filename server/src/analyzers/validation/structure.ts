@@ -12,7 +12,7 @@ import { MAX_FINDINGS } from '../finding.ts'
 /** Problems that the Kubernetes decoder finds before validation. Paths start at the object. */
 export type StructureProblem =
   | { type: 'Decode'; path: Path; wanted: RequiredType; node: Node | undefined }
-  /** `versions`: those that have the field. */
+  /** `versions` are the Kubernetes versions that do have the field. */
   | { type: 'UnknownField'; path: Path; versions?: FieldVersions }
   /** The last of two equal keys counts. `span` is the later one, as in the server's message. */
   | { type: 'DuplicateField'; path: Path; span: Span; first: Span; merge?: Merge }
@@ -52,7 +52,7 @@ function firstOfEach(errors: readonly ErrorObject[]): readonly ErrorObject[] {
   })
 }
 
-/** false inside a value of the wrong type, for which only the wrong type is reported. */
+/** Returns a filter that drops findings inside a value of the wrong type, so that only the type error is reported. */
 export function createDecodableFilter(
   structure: readonly StructureProblem[],
   { path }: { path: Path },

@@ -8,9 +8,9 @@ export type DecodedObject = Record<string, unknown>
 type Decoded = string | number | boolean | null | Decoded[] | { [key: string]: Decoded }
 
 /**
- * The value after decoding into Go structs, as JSON: without unknown fields, null, empty lists and empty maps, and
- * without what only the server sets. A null item of a list becomes an empty one. Only for values that can be decoded;
- * undefined for null.
+ * Returns the JSON that a value becomes after decoding into Go structs. Unknown fields, nulls, empty lists, empty maps
+ * and server-set fields are dropped. A null list item becomes the zero value. The value must be decodable; null returns
+ * undefined.
  */
 export function toDecodedJson(node: Node | undefined, schema: Schema): Decoded | undefined {
   const resolved = deref(node)

@@ -19,7 +19,10 @@ export interface Misplaced {
   fixes: FixPlan[]
 }
 
-/** What a kind knows about an unknown key; paths start at the object. undefined: nothing. */
+/**
+ * An analyzer's hook that says where an unknown key belongs; undefined if it has no advice. `path` is relative to the
+ * object.
+ */
 export type FindMisplaced = (object: KubernetesObject, path: Path) => Misplaced | undefined
 
 /**
@@ -38,7 +41,7 @@ export function unknownFieldFinding(
   const { advice, fixes: intended } =
     otherVersions(full, versions) ??
     findMisplaced(object, path) ??
-    oneLevelDown(object, path, schema) ??
+    suggestMoveIntoSibling(object, path, schema) ??
     likelyField(object, path, schema)
   const written = nodeAt(object.root, path)
   const fixes = intended.flatMap(fix => {
@@ -70,8 +73,12 @@ function otherVersions(path: Path, { 'x-since': since, 'x-until': until }: Field
   return known.length > 0 ? { advice: `It ${known.join(' and ')}.`, fixes } : undefined
 }
 
-/** A field of a struct next to the key: `attachRequired` next to `spec`. */
-function oneLevelDown({ root, path: start }: KubernetesObject, path: Path, schema?: Schema): Misplaced | undefined {
+/** Detects a key that belongs inside a sibling struct, such as `attachRequired` written next to `spec`. */
+function suggestMoveIntoSibling(
+  { root, path: start }: KubernetesObject,
+  path: Path,
+  schema?: Schema,
+): Misplaced | undefined {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1)
   const structs = Object.entries(schemaAt(schema, parent)?.properties ?? {})
@@ -94,7 +101,7 @@ const removal = (key: string, path: Path): FixPlan => ({
 
 const isRemoval = ({ changes }: FixPlan): boolean => changes.every(({ op }) => op === 'remove')
 
-/** For mappings with thousands of unknown keys. */
+/** Caches `fieldsOf` per object, because a mapping can have thousands of unknown keys. */
 const fieldsFinder = (_: KubernetesObject) => memoize(fieldsOf)
 
 /** The field with the most similar name, or else the names of all fields if there are few. */

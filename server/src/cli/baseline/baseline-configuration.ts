@@ -1,4 +1,7 @@
-/** The configuration of the baseline holds for both versions. Otherwise a change could ignore its own files. */
+/**
+ * A diff reads both versions with the baseline's .whichrule.yaml. Otherwise a change could hide its files by adding
+ * them to `ignore`.
+ */
 
 import { basename, dirname, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
@@ -12,7 +15,10 @@ import type { Terminal } from '../terminal.ts'
 export interface BaselineConfiguration {
   /** The current files, with the configuration files of the baseline. */
   configTree: FileTree
-  /** The configuration files that now say something else, of those that were looked for. `named` sets the boundary. */
+  /**
+   * Lists the configuration files that were looked up so far and whose settings changed. `named` are the user's paths,
+   * which limit where files may be read.
+   */
   findChanges(named: readonly string[]): UnreadChange[]
 }
 
@@ -50,7 +56,7 @@ function changedConfigurations(
   return uris.map(uri => ({ uri, reason: "has other settings (both versions were read with the baseline's)" }))
 }
 
-/** Those that can change an answer. The paths in them start at the folder of the file. */
+/** Returns the settings that can change an answer. If they contain relative paths, the file's folder is included. */
 function settingsOf(file: ConfigFile | undefined) {
   const { presets, rules, operations, ...settings } = file?.config ?? {}
   const hasPaths = settings.ignore !== undefined || settings.targets !== undefined

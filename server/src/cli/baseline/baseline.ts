@@ -1,4 +1,7 @@
-/** The earlier version of the files. The same code reads it as the current one, from another tree. */
+/**
+ * Opens the baseline: the earlier version of the files, from Git or a folder. It is a `Terminal` with a different
+ * `FileTree`, so the same code reads both versions.
+ */
 
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
@@ -23,15 +26,21 @@ export interface Baseline
   isFromDisk(path: string): boolean
   /** Whether both versions of a path are one place on the disk, so that it cannot have changed. */
   isSamePlace(path: string): boolean
-  /** Throws if something could not be read. The files of charts are read late, by code that does not throw. */
+  /**
+   * Throws the first read error, if any. Chart files are read lazily by code that does not throw, so errors are
+   * recorded.
+   */
   requireComplete(): void
 }
 
-/** Whether it is "git:REV" or a folder. */
+/** Checks whether the value of --baseline is "git:REV" or a folder, rather than a single file. */
 export const isTreeBaseline = (option: string, { cwd }: Terminal): boolean =>
   option.startsWith(GIT) || (option !== '' && DISK.typeAt(resolve(cwd, option)) === 'folder')
 
-/** `input` is the only path that the command reads. A folder is its earlier version, or else that of the current folder. */
+/**
+ * Opens a Git revision or a folder as the baseline. `input` is set if the command reads exactly one path. A baseline
+ * folder stands in for `input`, or else for the current folder.
+ */
 export function openBaseline(option: string, input: string | undefined, terminal: Terminal): Baseline {
   const { cwd } = terminal
   let first: CommandError | undefined
@@ -53,7 +62,7 @@ export function openBaseline(option: string, input: string | undefined, terminal
   return {
     ...terminal,
     tree: { ...tree, read },
-    // What is skipped is usually the same in both versions.
+    // Warnings about skipped files would usually duplicate the current version's warnings.
     err() {},
     fail: failure,
     isFromDisk: path => revision?.placeOnDisk(path) !== undefined,
@@ -71,7 +80,7 @@ export function openBaseline(option: string, input: string | undefined, terminal
   }
 }
 
-/** Gives earlier content the line ends that its file has now, if that can be read. */
+/** Converts baseline content to the current file's line endings, if the current file can be read. */
 function adaptLineEnds(earlier: Buffer, path: string, current: FileTree): Buffer {
   try {
     return withLineEndsOf(current.read(path, INPUT_LIMITS.foundFileBytes), earlier)
@@ -80,7 +89,10 @@ function adaptLineEnds(earlier: Buffer, path: string, current: FileTree): Buffer
   }
 }
 
-/** What is next to the input, such as a base, is looked for next to `old` first. */
+/**
+ * Creates a tree that redirects paths in `input` to the folder `old`. A path outside of `input`, such as ../base, is
+ * resolved relative to `old` first, and falls back to the current file.
+ */
 function folderTree(old: string, input: string, failure: Failure): EarlierTree {
   const folder = DISK.typeAt(input) === 'file' ? dirname(input) : input
   if (isPathWithin(input, old) && input !== old)
@@ -115,7 +127,10 @@ export async function readBaselineFiles(option: string, terminal: Terminal) {
   ).read
 }
 
-/** For check, which pairs objects by their names, and so does not need to know what a folder is the earlier version of. */
+/**
+ * Reads the baseline for `check`. That command pairs objects by name, so paths do not have to be mapped between the
+ * versions.
+ */
 export async function readBaselineTexts(
   option: string,
   words: readonly string[],

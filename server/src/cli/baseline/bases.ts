@@ -1,4 +1,7 @@
-/** What kustomizations read besides the files that PATH names. A change there changes their targets, so diff compares it. */
+/**
+ * Adds the files outside of PATH that its kustomizations read, such as bases. A change there affects the build, so
+ * `diff` compares them.
+ */
 
 import { dirname, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
@@ -18,7 +21,7 @@ export function withKustomizeBases(input: FilesToCheck, findReferences: FindRefe
   if (!texts.some(({ uri }) => isKustomization(uri))) return input
   const inPath = new Set(texts.map(({ uri }) => resolvePath(uri)))
 
-  /** Most references are to these, and then nothing has to be looked up on the disk. */
+  /** Fast path: most references point into PATH, and need no disk lookup. */
   const isInPath = (path: string) => inPath.has(path) || inPath.has(`${path}/${KUSTOMIZATION_FILES[0]}`)
 
   function basesOf(group: FileGroup): SourceFile[] {
@@ -41,7 +44,7 @@ export function withKustomizeBases(input: FilesToCheck, findReferences: FindRefe
   return { ...input, groups: groups.map(group => ({ ...group, around: [...group.around, ...basesOf(group)] })) }
 }
 
-/** `origin` is the folder of the kustomization that names it. */
+/** Reads a file that a kustomization references. `origin` is the kustomization's folder. */
 function readBase(uri: string, origin: string, reader: ChartReader, cwd: string): SourceFile {
   const path = resolve(cwd, uri)
   const problem = reader.checkPath(path, origin)

@@ -1,4 +1,4 @@
-/** Questions about a path that look at both versions of the files. */
+/** File system queries that cover both the baseline and the current files. */
 
 import { join, relative } from 'node:path'
 import { isJsonnetFile, isManifestFileName } from '../../base/file-names.ts'
@@ -14,13 +14,13 @@ import type { FindReferences } from './references.ts'
 export interface ReadVersions extends Versions<FilesToCheck> {
   baseline: Baseline
   findReferences: FindReferences
-  /** Those that the search for files has not entered, in either version. */
+  /** The folders that the directory walk skipped in either version. */
   skippedFolders: ReadonlyMap<string, SkipReason>
 }
 
 export const relativeUriOfPath = (path: string, cwd: string): string => withForwardSlashes(relative(cwd, path))
 
-/** The files in a folder of either version. It does not enter what Git ignores. */
+/** Lists the files below a folder in either version, without the paths that Git ignores. */
 export function listAllFilesInBothVersions(folder: string, versions: ReadVersions): FoundFile[] {
   const { isSamePlace } = versions.baseline
   if (isSamePlace(folder)) return []
@@ -32,7 +32,7 @@ export function listAllFilesInBothVersions(folder: string, versions: ReadVersion
   })
 }
 
-/** Those of them that are read without being named. */
+/** Like `listAllFilesInBothVersions`, but only lists the files that a tool reads when it is given the folder. */
 export const listFilesInBothVersions = (folder: string, versions: ReadVersions): FoundFile[] =>
   listAllFilesInBothVersions(folder, versions).filter(({ path, isFile }) => !isFile || isReadInFolder(path, versions))
 
@@ -40,7 +40,7 @@ export const listFilesInBothVersions = (folder: string, versions: ReadVersions):
 export const isReadInFolder = (path: string, versions: ReadVersions): boolean =>
   isManifestFileName(path) || isJsonnetFile(path) || isRenderedByHelm(path, versions)
 
-/** Whether Helm makes objects of it. The definitions in crds/ are not read by any answer. */
+/** Checks whether Helm uses a file to render a chart. crds/ is excluded, because no answer reads those definitions. */
 export function isRenderedByHelm(path: string, versions: ReadVersions): boolean {
   const hasChart = (folder: string) =>
     VERSIONS.some(version => isFileAt(versions[version].reader.tree, join(folder, CHART_FILE)))

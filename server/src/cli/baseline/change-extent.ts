@@ -1,4 +1,6 @@
-/** How much of the work tree differs from a revision. The less does, the less has to be read a second time. */
+/**
+ * Classifies how much the work tree differs from a revision, so that `diff` can avoid reading unchanged files twice.
+ */
 
 import { lstatSync, realpathSync } from 'node:fs'
 import type { WorkTree } from './work-tree.ts'
@@ -27,7 +29,7 @@ export function findChangeExtent(
   return changed.length === 0 ? 'nothing' : 'contents'
 }
 
-/** False for a link, and for a file in a folder that has become one. */
+/** Returns false for a symbolic link, and for a file below a symbolic link. */
 function isRegularFile(path: string): boolean {
   try {
     return lstatSync(path).isFile() && realpathSync(path) === path

@@ -1,4 +1,7 @@
-/** The list that the accounting of a diff starts from. It has files of any name and size. */
+/**
+ * Lists possibly changed files of any name and size. unread-changes.ts uses the list to verify that a diff missed
+ * nothing.
+ */
 
 import { basename, dirname } from 'node:path'
 import { memoize } from '../../base/memoize.ts'
@@ -7,13 +10,13 @@ import { joinChildPath } from '../../node/files/walk.ts'
 import { listAllFilesInBothVersions, type ReadVersions } from './both-versions.ts'
 
 /**
- * Lists the files in the folders of PATH that are not in the snapshots, without those that Git knows to be unchanged. The
- * others are only read if they can matter.
+ * Lists the files below PATH that are not in the snapshots, except those that Git knows to be unchanged. The caller
+ * only reads a listed file if it can matter.
  */
 export function listOtherChangedPaths(versions: ReadVersions, isInSnapshots: (path: string) => boolean): string[] {
   const { after, baseline } = versions
   const realFolderOf = memoize((folder: string) => realPathOf(after.reader.tree, folder))
-  // A link on the way to an unchanged file can lead elsewhere now.
+  // The file can be unchanged while a symbolic link in its path now points elsewhere.
   const isUnchanged = (path: string) =>
     baseline.tree.isShared?.(path) &&
     baseline.tree.realPath(path) === joinChildPath(realFolderOf(dirname(path)), basename(path))

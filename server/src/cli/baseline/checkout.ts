@@ -1,4 +1,7 @@
-/** A checkout does not always have what is committed, and Flux and Argo CD apply the commit. */
+/**
+ * Finds committed changes that a sparse checkout or a Git filter hides. They matter because Flux and Argo CD apply the
+ * commit, not the checkout.
+ */
 
 import { basename, dirname } from 'node:path'
 import { isPathWithin } from '../../node/files/boundary.ts'
@@ -7,7 +10,7 @@ import type { WorkTree } from './work-tree.ts'
 /** A changed file whose committed content is not on the disk. Its path is real and absolute. */
 export interface UnseenChange {
   path: string
-  /** After "which". */
+  /** Completes the sentence "FILE, which …". */
   reason: string
 }
 

@@ -1,4 +1,7 @@
-/** Most changes only edit manifests. The earlier version then has the same files, and need not be searched for again. */
+/**
+ * A fast path for reading the baseline. Most changes only edit manifests, so the current file list can be reused
+ * without a second directory walk.
+ */
 
 import { resolve } from 'node:path'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -8,7 +11,10 @@ import type { FileGroup } from '../group.ts'
 import { readInputFiles } from '../text-file.ts'
 import type { Baseline } from './baseline.ts'
 
-/** The current files with the texts of the baseline. undefined if the baseline can have other files. */
+/**
+ * Returns the current files with their baseline content, or undefined if the baseline may have a different set of
+ * files.
+ */
 export async function withEarlierTexts(current: FilesToCheck, baseline: Baseline): Promise<FilesToCheck | undefined> {
   if (baseline.findChangeExtent() === 'paths' || !current.groups.every(isFoundByPaths)) return undefined
   const { cwd, tree } = baseline
@@ -20,7 +26,7 @@ export async function withEarlierTexts(current: FilesToCheck, baseline: Baseline
     .flatMap(({ uri, path }) =>
       path !== undefined && isEdited(path) ? { uri, path, limit: INPUT_LIMITS.foundFileBytes } : [],
     )
-  // After a lookup of their types, one run of Git reads all of them.
+  // `typeAt` queues each blob for prefetching, so that Git reads them in one batch.
   for (const { path } of edited) tree.typeAt(path)
   const { read, unread } = await readInputFiles(edited, baseline)
   if (unread.length > 0) return undefined
@@ -33,6 +39,9 @@ export async function withEarlierTexts(current: FilesToCheck, baseline: Baseline
   return { ...current, groups, reader: createChartReader(tree, cwd, current.reader.checkPath, () => {}) }
 }
 
-/** The files of a defined target depend on what its kustomizations and charts say. */
+/**
+ * Checks whether the file list depends only on which paths exist. For an explicit target, it also depends on the
+ * content of kustomizations and charts.
+ */
 const isFoundByPaths = ({ input, config }: FileGroup): boolean =>
   input !== 'options' && config?.config.targets === undefined

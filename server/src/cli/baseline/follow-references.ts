@@ -1,4 +1,4 @@
-/** Finds the files outside of PATH that the files in it name, directly or through others. */
+/** Finds the files outside of PATH that files in PATH reference, directly or transitively. */
 
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
@@ -25,10 +25,13 @@ export interface ReferencedPath {
   files: readonly Pick<FoundFile, 'path' | 'problem'>[]
 }
 
-/** All that the current files lead to, the most specific first. If a change removes a reference, the file that had it has changed. */
+/**
+ * Follows the references of the current files transitively, and returns the longest paths first. The baseline's
+ * references are not needed: removing a reference changes the referring file, which is reported anyway.
+ */
 export function followFileReferences(versions: ReadVersions): ReferencedPath[] {
   const { after, baseline, findReferences } = versions
-  // An ignored file can matter only because something names it.
+  // References into PATH are skipped, unless files are ignored: a reference can make an ignored file relevant.
   const searched = after.ignored.length + versions.before.ignored.length === 0 ? after.paths : []
   if (searched.some(isWorkTree)) return []
   const texts = after.groups.flatMap(group => group.files)
@@ -53,7 +56,7 @@ export function followFileReferences(versions: ReadVersions): ReferencedPath[] {
   return [...referencedPaths.values()].sort((a, b) => b.path.length - a.path.length)
 }
 
-/** Finds the references in the current files that name one of these paths, whatever its name is. */
+/** Finds the references in the current files that point to any of `paths`, regardless of the file extension. */
 export function findReferencesToFiles(paths: readonly string[], versions: ReadVersions): ReferencedPath[] {
   if (paths.length === 0) return []
   const pathsOf = createPathFinder(versions)
@@ -72,7 +75,10 @@ export function findReferencesToFiles(paths: readonly string[], versions: ReadVe
 
 const isWorkTree = (folder: string): boolean => existsSync(join(folder, '.git'))
 
-/** The top of the repository that Flux or Argo CD means can be any folder around the file, within the boundary. */
+/**
+ * Creates a function that resolves a reference to candidate paths. Flux and Argo CD paths are relative to an unknown
+ * repository root, so every ancestor folder that may be read is tried.
+ */
 function createPathFinder({ after, baseline }: ReadVersions): (reference: Reference, origin: string) => string[] {
   const topsAround: (folder: string) => string[] = memoize((folder: string) => {
     const parent = dirname(folder)
@@ -86,7 +92,10 @@ function createPathFinder({ after, baseline }: ReadVersions): (reference: Refere
   }
 }
 
-/** A kustomization decides what is read in its folder. */
+/**
+ * Lists the files that a reference to `path` reads: the file itself, the folder's kustomization, or else the folder's
+ * manifests.
+ */
 function filesReadAt(path: string, origin: string, versions: ReadVersions): ReferencedPath['files'] {
   if (!VERSIONS.some(version => exists(versions[version].reader.tree, path))) return []
   const problem = versions.after.reader.checkPath(path, origin)
@@ -111,7 +120,7 @@ function referrerAt(path: string, { after, baseline }: ReadVersions): SourceText
     const { text } = decodeText(after.reader.tree.read(path, INPUT_LIMITS.foundFileBytes))
     return [{ uri: relativeUriOfPath(path, baseline.cwd), text }]
   } catch {
-    // If it has changed, it is reported itself.
+    // An unreadable file is reported separately if it changed.
     return []
   }
 }

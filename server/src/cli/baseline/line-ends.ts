@@ -1,8 +1,11 @@
-/** Line ends are no change. With core.autocrlf, a clean checkout has other ones than its commit. */
+/**
+ * Makes a diff ignore line-ending changes. With core.autocrlf, even a clean checkout differs from its commit in line
+ * endings.
+ */
 
 const CRLF = '\r\n'
 
-/** Like Git, this takes a file with a zero byte for binary. */
+/** Uses Git's heuristic: a file with a zero byte is binary. */
 const isBinary = (content: Buffer): boolean => content.includes(0)
 
 const replaceLineEnds = (content: Buffer, lineEnd: string): Buffer =>
@@ -13,8 +16,8 @@ export const withLineFeeds = (content: Buffer): Buffer =>
   content.includes(CRLF) && !isBinary(content) ? replaceLineEnds(content, '\n') : content
 
 /**
- * Gives the earlier version of a file the line ends of the current one. The current one is never converted, because a
- * template can test for them.
+ * Converts the baseline version of a file to the current version's line endings. The current version is never
+ * converted, because a template can test for line endings.
  */
 export function withLineEndsOf(current: Buffer, earlier: Buffer): Buffer {
   if (current === earlier || isBinary(earlier)) return earlier

@@ -1,4 +1,4 @@
-/** The paths that a file names: those of a kustomization, of a chart, and of Flux and Argo CD. */
+/** Extracts the paths that kustomizations, charts, and Flux and Argo CD objects reference. */
 
 import { posix } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
@@ -17,11 +17,11 @@ import {
 import { fileOfText } from '../../workspace/source-file.ts'
 
 export interface Reference {
-  /** A file or folder. It starts where the `uri` of the file does, except for `gitops`. */
+  /** A file or folder, relative to the same base as the referring file's `uri`, except for `gitops`. */
   path: string
   /** `gitops` is Flux or Argo CD, whose paths start at the top of a repository. */
   reader: 'kustomize' | 'helm' | 'gitops'
-  /** It can decide what is deployed without having an object, like a values file. */
+  /** The referenced file can affect the build without containing an object, like a values file. */
   isData?: boolean
   /** A plugin builds the folder, and can read any file in it. */
   isForPlugin?: boolean
@@ -29,7 +29,7 @@ export interface Reference {
 
 export type FindReferences = (file: SourceText) => readonly Reference[]
 
-/** Most files are the same in both versions, and are only parsed once. */
+/** Creates a caching reference finder, so that a file that is identical in both versions is parsed once. */
 export function createReferenceFinder(): FindReferences {
   const known = new Map<string, { text: string; references: Reference[] }>()
   return ({ uri, text }) => {
@@ -84,24 +84,25 @@ function referencesOfFlux(spec: StructReader): Reference[] {
   const components = spec.texts('components').map(component => posix.join(spec.text('path'), component))
   const sync = structAt(spec, 'sync')
   return [
-    ...(isInGit(spec) ? [spec.text('path'), ...components] : []).flatMap(path => fromTop(path)),
-    ...(sync.given('path') ? fromTop(sync.text('path')) : []),
-    ...(isInGit(chart) ? fromTop(chart.text('chart')) : []),
-    ...(isInGit(chart) ? chart.texts('valuesFiles') : []).flatMap(path => fromTop(path, true)),
+    ...(isInGit(spec) ? [spec.text('path'), ...components] : []).flatMap(path => toRootReference(path)),
+    ...(sync.given('path') ? toRootReference(sync.text('path')) : []),
+    ...(isInGit(chart) ? toRootReference(chart.text('chart')) : []),
+    ...(isInGit(chart) ? chart.texts('valuesFiles') : []).flatMap(path => toRootReference(path, true)),
   ]
 }
 
 function referencesOfApplication(spec: StructReader): Reference[] {
   return [structAt(spec, 'source'), ...spec.structs('sources')].flatMap(source => {
     const folder = source.text('path')
-    // "$values/shop.yaml" and "/shop.yaml" start at the top.
+    // "$values/shop.yaml" and "/shop.yaml" are relative to the repository root.
     const place = (path: string) => (/^[$/]/.test(path) ? path.replace(/^[^/]*\//, '') : posix.join(folder, path))
     const values = structAt(source, 'helm').texts('valueFiles').map(place)
     const components = structAt(source, 'kustomize').texts('components').map(place)
-    if (source.given('plugin')) return fromTop(folder, true).map(reference => ({ ...reference, isForPlugin: true }))
+    if (source.given('plugin'))
+      return toRootReference(folder, true).map(reference => ({ ...reference, isForPlugin: true }))
     return [
-      ...(source.given('path') ? [folder, ...components] : []).flatMap(path => fromTop(path)),
-      ...values.flatMap(path => fromTop(path, true)),
+      ...(source.given('path') ? [folder, ...components] : []).flatMap(path => toRootReference(path)),
+      ...values.flatMap(path => toRootReference(path, true)),
     ]
   })
 }
@@ -110,13 +111,16 @@ function referencesOfGenerators(owner: StructReader): Reference[] {
   return owner.structs('generators').flatMap(generator => {
     const git = structAt(generator, 'git')
     return [
-      ...git.structs('directories').flatMap(directory => fromTop(directory.text('path'))),
-      ...git.structs('files').flatMap(file => fromTop(file.text('path'), true)),
+      ...git.structs('directories').flatMap(directory => toRootReference(directory.text('path'))),
+      ...git.structs('files').flatMap(file => toRootReference(file.text('path'), true)),
       ...['matrix', 'merge'].flatMap(kind => referencesOfGenerators(structAt(generator, kind))),
     ]
   })
 }
 
-/** A pattern means the folder around all of its matches. A path that starts with a variable comes from a generator. */
-const fromTop = (path: string, isData = false): Reference[] =>
+/**
+ * Creates a reference relative to the repository root. A glob is reduced to its literal folder. A path that starts with
+ * a variable is skipped, because it comes from a generator.
+ */
+const toRootReference = (path: string, isData = false): Reference[] =>
   /^(?:\.\/)?[{$\ue000]/.test(path) ? [] : [{ path: literalPathPart(path), reader: 'gitops', isData }]

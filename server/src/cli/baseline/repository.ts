@@ -1,11 +1,11 @@
-/** Reads the blobs of a Git repository with few runs of Git. */
+/** Reads the blobs of a Git repository in batches, to start few Git processes. */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { TooLargeError } from '../../node/files/read-file.ts'
 import { GitError, runGitReadOnly } from '../git.ts'
 
 export interface Repository {
   run(args: string[], input?: string): Buffer
-  /** The next run of Git also reads this blob, unless it is large or no longer needed. */
+  /** Queues a blob for prefetching with the next batch, unless it is large or no longer needed by then. */
   expect(id: string, isNeeded: () => boolean): void
   read(id: string, limit: number): Buffer
 }
@@ -28,7 +28,10 @@ export function openRepository(folder: string, failure: Failure): Repository {
     new Map<string, number>(),
     new Map<string, () => boolean>(),
   ]
-  /** Git prints "ID blob SIZE" or "ID missing". With --batch, the content and a line break follow. */
+  /**
+   * Loads a blob together with the queued blobs. Git prints "ID blob SIZE" or "ID missing". With --batch, the content
+   * and a line break follow.
+   */
   function load(id: string, limit: number): void {
     const ids = [
       id,

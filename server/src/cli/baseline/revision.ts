@@ -1,4 +1,4 @@
-/** The disk as it would be with a revision of Git checked out. Nothing is written, and only blobs that can matter are read. */
+/** A read-only `FileTree` that shows the disk as if a Git revision were checked out. Blobs are read on demand. */
 
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve, sep } from 'node:path'
@@ -31,18 +31,24 @@ type Folders = Map<string, Map<string, Entry>>
 export type Failure = (reason: string, details?: string) => Error
 
 export interface EarlierTree extends FileTree {
-  /** The real path that it is read from. A revision only has one for what Git ignores, or what is outside of the repository. */
+  /**
+   * Returns the real path if the file is read from the disk. For a revision, that only applies to paths that Git
+   * ignores or that are outside of the repository.
+   */
   placeOnDisk(path: string): string | undefined
   /** The submodules that are now at another commit, and that are not checked out. */
   findChangedSubmodules(): string[]
   findChangeExtent(): ChangeExtent
-  /** The changed files that the disk does not have as they are committed. `canMatter` gets real paths. */
+  /** Finds changed files whose content on disk differs from the committed content. `canMatter` receives real paths. */
   findUnseenChanges(canMatter: (path: string) => boolean): UnseenChange[]
   /** The files that a sparse checkout lacks. They are in neither version. */
   listLeftOutFiles(): string[]
 }
 
-/** `searched` is the absolute path of the only PATH. */
+/**
+ * Opens a revision of the repository that contains `cwd`. `searched` is the absolute PATH, if the command has exactly
+ * one.
+ */
 export function openRevision(
   revision: string,
   searched: string | undefined,
@@ -60,7 +66,10 @@ export function openRevision(
   return treeOf(resolve(top), commit, { workTree, disk: tree, open, isSearchedWhole })
 }
 
-/** As in "git diff REV...", three dots mean the merge base of REV and HEAD. `advice` follows the reason for a failure. */
+/**
+ * Resolves a revision to a commit ID. As in "git diff REV...", three dots mean the merge base of REV and HEAD. `advice`
+ * is appended to error messages.
+ */
 function findCommit(revision: string, ask: (args: string[], reason: string) => string, advice: string): string {
   const name = revision.replace(/\.\.\.$/, '')
   const unknown = name === 'HEAD' ? NO_COMMIT : UNKNOWN + advice
@@ -82,10 +91,17 @@ interface RevisionSource {
   workTree: WorkTree
   disk: FileTree
   open(folder: string): Repository
-  /** The command reads the whole work tree. For one of its folders, it takes too long to look at all other files. */
+  /**
+   * The command reads the whole work tree. If it only reads a subfolder, checking every tracked file for changes is too
+   * slow.
+   */
   isSearchedWhole: boolean
 }
 
+/**
+ * Builds the file tree of a commit. Unchanged and Git-ignored files are read from the disk, and all other files from
+ * Git.
+ */
 function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedWhole }: RevisionSource): EarlierTree {
   const folders: Folders = new Map()
   const load = (folder: string, commit: string) => addCommit(folders, commit, folder, open(folder))
@@ -113,7 +129,7 @@ function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedW
       repository.expect(id, () => type === 'link' || !isUnchanged(path))
   }
   const known = new Map<string, string>()
-  /** A link that leads back to itself stays, and has no type. */
+  /** Resolves symbolic links within the revision. A cyclic link stays unresolved, and has no type. */
   function realPath(path: string): string {
     const knownPath = known.get(path)
     if (knownPath !== undefined) return knownPath
@@ -201,11 +217,14 @@ function listTrackedFiles(folders: Folders): TrackedFile[] {
   return files
 }
 
-/** A line of ls-tree is "MODE TYPE ID\tNAME", and folders come before their content. Returns the paths of the submodules. */
+/**
+ * Adds a commit's entries and the Git-ignored paths to `folders`, and returns the submodule paths. A line of ls-tree is
+ * "MODE TYPE ID\tNAME", and folders come before their content.
+ */
 function addCommit(folders: Folders, commit: string, top: string, repository: Repository): string[] {
   const submodules: string[] = []
   const add = (name: string, type: Entry['type'], id = '') => {
-    // A commit can have any name, also "..".
+    // A crafted commit can contain any path segment, including "..".
     if (/(?:^|[/\\])\.{0,2}(?:[/\\]|$)/.test(name)) return
     const path = joinChildPath(top, name.replaceAll('/', sep))
     const [folder, lastName] = splitPath(path)

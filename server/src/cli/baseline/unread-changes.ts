@@ -1,4 +1,7 @@
-/** Accounts for each changed path that the engine cannot account for: it cannot matter, or it is listed as not compared. */
+/**
+ * Finds changed files that the engine never sees, such as ignored or oversized files. If such a file can matter, the
+ * diff lists it as not compared.
+ */
 
 import { basename, join, relative, resolve } from 'node:path'
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -30,7 +33,7 @@ import { explainUnreadObjects } from './unread-objects.ts'
 interface Candidate {
   path: string
   reason: string
-  /** It matters also if it has no object. */
+  /** The file matters even if it contains no object, like a values file. */
   isData?: boolean
   /** Why it must not be read. */
   problem?: unknown
@@ -79,10 +82,11 @@ const notRead = (problem: unknown): string => `was not read (${describeSystemErr
 
 function filesInSkippedFolders(versions: ReadVersions): Candidate[] {
   const candidates: Candidate[][] = []
-  // The map grows meanwhile, by the folders that are skipped in these.
+  // The map grows during the loop, as nested folders are skipped.
   for (const [folder, skipReason] of versions.skippedFolders) {
     const isOfPackages = skipReason === 'dependencies'
-    // The files of a folder with two paths were read under the other one. But only the path makes a file a template.
+    // A folder that a link also leads to was already read under its other path. That is not enough in a chart, where
+    // the path makes a file a template.
     if (!isOfPackages && !isRenderedByHelm(join(folder, 'file'), versions)) continue
     const reason = isOfPackages ? `is in ${basename(folder)}` : 'is in a folder that a link also leads to'
     candidates.push(listFilesInBothVersions(folder, versions).map(file => ({ ...file, reason })))
@@ -90,7 +94,10 @@ function filesInSkippedFolders(versions: ReadVersions): Candidate[] {
   return candidates.flat()
 }
 
-/** Keeps the files that both versions have, but only one has read. A new modules.txt hides the files next to it. */
+/**
+ * Keeps the files that exist in both versions but were read in only one. For example, adding vendor/modules.txt hides
+ * that folder.
+ */
 function keepReadInOneVersion(candidates: readonly Candidate[], versions: ReadVersions): Candidate[] {
   if (candidates.length === 0) return []
   const readPaths = mapVersions(
@@ -103,7 +110,7 @@ function keepReadInOneVersion(candidates: readonly Candidate[], versions: ReadVe
   )
 }
 
-/** Finds the changed files that can matter, and that the checkout does not have as they are committed. */
+/** Finds the relevant changed files whose committed content is not on the disk. */
 function unseenChanges(referencedPaths: readonly ReferencedPath[], versions: ReadVersions): Candidate[] {
   const { after, baseline } = versions
   const toRealPath = (path: string) => realPathOf(baseline.tree, path)
@@ -133,12 +140,12 @@ const referencedFiles = ({ reference, referrer, files }: ReferencedPath): Candid
   files.map(({ path, problem }) => ({
     path,
     problem,
-    // A generator also takes in code and dashboards.
+    // A kustomize generator can also embed code and dashboards, which do not affect the build.
     isData: reference.isData && (reference.reader !== 'kustomize' || mayBeDataFile(path)),
     reason: problem ? notRead(problem) : `is not among the compared files, although ${referrer} may read it`,
   }))
 
-/** Returns whether the engine can tell without help that a file has changed, and how. */
+/** Creates a predicate that tells whether the snapshots fully cover a file, so that the engine detects its changes. */
 function createSnapshotCheck(versions: ReadVersions): (path: string) => boolean {
   const { cwd } = versions.baseline
   const groupsOf = (version: Version) => versions[version].groups
@@ -158,11 +165,16 @@ function createSnapshotCheck(versions: ReadVersions): (path: string) => boolean 
   }
 }
 
-/** A file in the folder of a chart is only there for Helm, although it can be applied as it is. */
+/**
+ * Checks whether a file was loaded only as chart data although it contains objects, which could be applied directly.
+ */
 const hasHiddenObjects = (file: SourceFile | undefined): boolean =>
   file?.objects().length === 0 && fileOfText({ uri: file.uri, text: file.text() }).objects().length > 0
 
-/** In a way that can matter. What cannot be read counts, unless both versions are the same place on the disk. */
+/**
+ * Checks whether a file changed in a way that can matter. An unreadable file counts as changed, unless both versions
+ * are the same file on disk.
+ */
 function hasChanged({ path, problem, isData }: Candidate, versions: ReadVersions): boolean {
   if (versions.baseline.isSamePlace(path)) return false
   if (problem) return true
@@ -176,7 +188,7 @@ function hasChanged({ path, problem, isData }: Candidate, versions: ReadVersions
   }
 }
 
-/** The earlier version of a path can be a link to anywhere. */
+/** Reads one version of a file. The path is checked again, because in the baseline it can be a link to anywhere. */
 function contentOf(path: string, { reader }: FilesToCheck): Buffer | undefined {
   if (reader.tree.typeAt(path) !== 'file') return undefined
   const problem = reader.checkPath(path)
@@ -184,7 +196,7 @@ function contentOf(path: string, { reader }: FilesToCheck): Buffer | undefined {
   return reader.tree.read(path, INPUT_LIMITS.namedFileBytes)
 }
 
-/** A file over the limit is not searched. */
+/** Checks whether content may contain relevant objects. Content over the size limit is assumed to. */
 function mayHaveObjects(path: string, content: Buffer | undefined): boolean {
   if (content === undefined) return false
   if (content.length > INPUT_LIMITS.foundFileBytes) return true

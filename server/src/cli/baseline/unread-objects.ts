@@ -1,4 +1,7 @@
-/** The engine skips files by a search for words, and by their size. A changed file that it does not get is parsed to verify that. */
+/**
+ * The engine skips files with a keyword prefilter and a size limit. This parses a changed file fully, to verify that no
+ * object was missed.
+ */
 
 import type { SourceText } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'

@@ -60,7 +60,10 @@ export async function diffAgainstBaseline(comparison: Comparison, given: Termina
   return { ...diff, notes: [...diff.notes, ...notes] }
 }
 
-/** The note about files that have no earlier version in Git. Throws if there are no other files. */
+/**
+ * Returns the note about files that Git ignores or that are outside of the repository. Throws if that applies to all
+ * files.
+ */
 function describeUntrackedFiles(groups: readonly FileGroup[], baseline: Baseline): string[] {
   const files = groups.flatMap(group => group.files)
   const untracked = files.flatMap(({ uri, path = '' }) => (baseline.isFromDisk(path) ? uri : []))
@@ -70,7 +73,7 @@ function describeUntrackedFiles(groups: readonly FileGroup[], baseline: Baseline
   return [`${note} They count as unchanged.`]
 }
 
-/** The note about manifests in PATH that are in neither version, and so in no answer. */
+/** Returns the note about manifests in PATH that a sparse checkout omits from both versions. */
 function describeSparseCheckout(paths: readonly string[], baseline: Baseline): string[] {
   const uris = baseline
     .listLeftOutFiles()
@@ -80,7 +83,7 @@ function describeSparseCheckout(paths: readonly string[], baseline: Baseline): s
   return [`The sparse checkout lacks these files, so neither version has them: ${formatShortList(uris, unquoted)}.`]
 }
 
-/** For a baseline that is a revision or a folder. */
+/** Opens a baseline that is a revision or a folder. */
 export function openTreeBaseline({ baseline: option, words, values }: Comparison, terminal: Terminal): Baseline {
   if (words.some(word => parseFileDescriptor(word) !== undefined))
     throw new CommandError('standard input has no earlier version. Use --baseline FILE.')
@@ -88,7 +91,9 @@ export function openTreeBaseline({ baseline: option, words, values }: Comparison
   return openBaseline(option, others.length > 0 || isGlob(only) ? undefined : only, terminal)
 }
 
-/** An input only has to exist in one of the versions. */
+/**
+ * Reads the current files and the baseline, each with its kustomize bases. An input only has to exist in one version.
+ */
 export async function readBothVersions(comparison: Comparison, baseline: Baseline, terminal: Terminal) {
   const configuration = openBaselineConfiguration(baseline, terminal)
   const findReferences = createReferenceFinder()
@@ -123,6 +128,7 @@ function read({ words, values: typed, given }: Comparison, terminal: Terminal, o
   return readFilesToCheck(pathsOrDefault(words, values), terminal, values, given, {}, onMissing)
 }
 
+/** Compares a single input file with a baseline that is also a single file. */
 async function compareFiles(comparison: Comparison, terminal: Terminal): Promise<Diff> {
   const [old, ...others] = await readBaselineFiles(comparison.baseline, terminal)
   const { groups } = await read(comparison, terminal)
@@ -135,6 +141,7 @@ async function compareFiles(comparison: Comparison, terminal: Terminal): Promise
   return compare({ before, after: groups }, comparison, terminal)
 }
 
+/** Builds a snapshot for each version and runs the engine's diff, unless the inputs are identical. */
 function compare(
   groups: Versions<FileGroup[]>,
   { values, given }: Comparison,
@@ -144,7 +151,8 @@ function compare(
   const isSame = unreadChanges.length === 0 && isSameGroups(groups.before, groups.after)
   if (isSame && values.target === undefined) return joinDiffs([])
   const [was, now] = [openGroupsAsCluster(groups.before, given), openGroupsAsCluster(groups.after, given)]
-  // Both versions share equal files, except those whose objects only one of them has read.
+  // The snapshots share identical files, except files that are an input in one version and only context (`around`) in
+  // the other.
   const isAround = new Set(was.group.around.map(({ uri }) => uri))
   const differing = [
     ...now.group.files.filter(({ uri }) => isAround.has(uri)),

@@ -1,6 +1,7 @@
 /**
- * Tells which blob a file of the work tree is. Git's own commands for changed files can run the filters of a repository,
- * so their steps are repeated here: a file with the size and times in Git's index is the blob there, and others are hashed.
+ * Compares work tree files with Git blobs. Git's own commands for this can run a repository's filter programs, so their
+ * algorithm is reimplemented: a file whose size and timestamps match the index is unchanged, and other files are
+ * hashed.
  */
 
 import { createHash } from 'node:crypto'
@@ -22,9 +23,9 @@ export interface WorkTree {
   hasContentOf(path: string, id: string): boolean
   /** Whether a sparse checkout lacks a file of the index. */
   isLeftOut(path: string): boolean
-  /** Returns those of the files whose attributes make Git change more than their line ends. No filter runs for this. */
+  /** Returns the paths whose attributes make Git convert more than line endings. Runs no filter. */
   selectConvertedFiles(paths: readonly string[]): string[]
-  /** Those that Git ignores do not count. */
+  /** Files that Git ignores do not count. */
   hasUntrackedFiles(): boolean
 }
 
@@ -109,7 +110,7 @@ function readIndex(top: string, repository: Repository): Map<string, IndexEntry>
   return index
 }
 
-/** It rounds like Node does for `Stats`. NaN, which equals nothing, if a part is missing. */
+/** Rounds like Node's `Stats`. Returns NaN if a part is missing, so that every comparison fails. */
 const toMilliseconds = (seconds: string | undefined, nanoseconds: string | undefined): number =>
   Number(seconds) * 1e3 + Number(nanoseconds) / 1e6
 

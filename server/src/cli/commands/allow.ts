@@ -87,13 +87,19 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   return 1
 }
 
-/** Anyone who can send a request to a program may be able to write a line into its log. */
+/**
+ * Returns why an edit derived from a log must not be written automatically. Logs are untrusted: anyone who can send a
+ * request to an application may be able to inject a line.
+ */
 function whyReviewIsNeeded({ dangers, subjectCount }: AllowEdit): string | undefined {
   if (dangers.length > 0) return 'this edit from a log is dangerous'
   return subjectCount > 1 ? 'this edit from a log is for several subjects' : undefined
 }
 
-/** The file as the edit has seen it. Of one that only a build has read, the encoding is not known yet. */
+/**
+ * Returns the file with the text that the edit is based on. A file that only a build has read is read again to detect
+ * its encoding.
+ */
 function fileAt(uri: string, { group, snapshot }: OpenGroup, { cwd, tree }: Terminal): TextFile {
   const known = group.files.find(file => file.uri === uri)
   if (known) return known
@@ -107,7 +113,10 @@ function fileAt(uri: string, { group, snapshot }: OpenGroup, { cwd, tree }: Term
   }
 }
 
-/** Only the whole edit is proved, so a failure undoes the changed files. New files come last, and are never deleted. */
+/**
+ * Writes an edit, and rolls back on failure, because only the complete edit was verified. New files are written last,
+ * and are never deleted.
+ */
 function write(changes: readonly FileChange[], terminal: Terminal): void {
   const written: FileChange[] = []
   for (const change of changes.toSorted((a, b) => Number(!!a.file.isNew) - Number(!!b.file.isNew))) {

@@ -121,24 +121,24 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   rejectConflictingOptions(values, positionals)
   const paths = pathsOrDefault(positionals, values)
-  const workload = await readFilesToCheck(paths, terminal, values, given, {
+  const filesToCheck = await readFilesToCheck(paths, terminal, values, given, {
     needsMarkers: true,
     exclude: parseExcludeOption(values.exclude),
   })
-  const presets = workload.groups.flatMap(group => resolveCheckOptions(group, given).presets ?? [])
+  const presets = filesToCheck.groups.flatMap(group => resolveCheckOptions(group, given).presets ?? [])
   const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
   const baseline =
     values.baseline === undefined ? undefined : await readBaselineTexts(values.baseline, positionals, values, terminal)
-  if (values.fix) failIncomplete(workload.groups, terminal)
+  if (values.fix) failIncomplete(filesToCheck.groups, terminal)
   const opened = filterGroupsByTarget(
-    workload.groups.map(group => openFileGroup(group, { ...given, baseline })),
+    filesToCheck.groups.map(group => openFileGroup(group, { ...given, baseline })),
     values.target,
   ).map(group => withOwnFiles(group, terminal))
   const results = opened.map(group => checkGroup(group, { ...values, least }, terminal))
   reportGaps(opened, terminal)
   if (values['dry-run']) {
     await printFixes(results, terminal)
-    writeLeft(results, { ...values, least }, terminal)
+    reportSkippedFixes(results, { ...values, least }, terminal)
     // Nothing was written, so the exit status describes the unchanged files.
     const problems = opened.flatMap(unchanged => [
       ...(unchanged.group.config?.problems ?? []),
@@ -148,18 +148,18 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   const written: GroupResult[] = []
   for (const result of results) written.push(await writeFixed(result, terminal))
-  if (values.fix) writeLeft(written, { ...values, least }, terminal)
+  if (values.fix) reportSkippedFixes(written, { ...values, least }, terminal)
   const isDefaultFolder = positionals.length === 0 && paths.length > 0
   const defaultFolder = isDefaultFolder
     ? { ignoresStdin: values.baseline !== '-' && isStdinRedirected(terminal) }
     : undefined
-  const fullReport = { ...toReport(workload, written, given, terminal), failOn, defaultFolder }
-  // Programs get all problems, people only the first of those with the same cause.
+  const fullReport = { ...toReport(filesToCheck, written, given, terminal), failOn, defaultFolder }
+  // JSON has all problems. The other formats have one problem per root cause.
   const report = format === 'json' ? fullReport : { ...fullReport, problems: fullReport.problems.filter(isRootCause) }
   await terminal.out(
     checkFormats[format](filterReportBySeverity(report, least), {
       ...terminal,
-      nameObject: createObjectNamer(workload.groups),
+      nameObject: createObjectNamer(filesToCheck.groups),
     }),
     format,
   )
@@ -190,7 +190,7 @@ function parseExcludeOption(patterns: readonly string[] = []): readonly string[]
   return patterns
 }
 
-/** Everything that a preset finds is listed if the user has turned it on. */
+/** Returns the default for --severity, which is low enough to show all problems of the enabled presets. */
 const leastSeverity = (presets: readonly Preset[]): Severity =>
   presets.includes('tidy') ? 'hint' : presets.includes('security') ? 'information' : 'warning'
 
@@ -208,7 +208,7 @@ interface GroupResult extends OpenGroup {
   rejected: string[]
 }
 
-/** With --target, the files of other targets are only read. */
+/** Restricts the check to the files of --target. Other files stay available as context. */
 function withOwnFiles(opened: OpenGroup, terminal: Terminal): OpenGroup {
   const { group, snapshot, target } = opened
   if (target === undefined) return opened
@@ -278,7 +278,9 @@ function reportRejectedFixes(uris: readonly string[], terminal: Terminal): void 
   for (const uri of uris) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
 }
 
-/** A configuration with a mistake may mean to ignore files, so nothing that it applies to is fixed. */
+/**
+ * Reports the files that are not fixed because their configuration is invalid, and may have been meant to ignore them.
+ */
 function failIncomplete(groups: readonly FileGroup[], terminal: Terminal): void {
   for (const { config, files } of groups) {
     if (config?.isComplete !== false) continue
@@ -287,17 +289,18 @@ function failIncomplete(groups: readonly FileGroup[], terminal: Terminal): void 
   }
 }
 
-/** Reports how many fixes need a decision, and why. */
-function writeLeft(results: readonly GroupResult[], { least, unsafe }: FixOptions, terminal: Terminal): void {
+/** Reports how many unsafe fixes were skipped, and their risks. */
+function reportSkippedFixes(results: readonly GroupResult[], { least, unsafe }: FixOptions, terminal: Terminal): void {
   const problems = results.flatMap(result => result.problems).filter(hasSeverityAtLeast(least))
   const risks = problems.filter(isRootCause).flatMap(({ fixes }) => riskOfFixes(fixes) ?? [])
   if (risks.length === 0) return
   const fixes = risks.length === 1 ? '1 fix' : `${risks.length} fixes`
-  // With --unsafe, only those are left whose problem appeared after another fix.
+  // With --unsafe, a fix only remains if its problem appeared after another fix.
   const how = unsafe ? 'run --fix --unsafe again' : 'apply with --fix --unsafe'
   terminal.err(`skipped ${fixes} that would ${listOr([...new Set(risks)])}: ${how}`)
 }
 
+/** Merges the results of all groups into the report that the output formats print. */
 function toReport(
   { ignored, unread }: FilesToCheck,
   results: GroupResult[],
@@ -312,20 +315,24 @@ function toReport(
   const fileProblems = results.flatMap(result => result.problems)
   const problems = [...configs.flatMap(config => config.problems), ...fileProblems]
   const withProblems = new Set(fileProblems.map(({ uri }) => uri))
-  const led = groups
+  const contextTexts = groups
     .flatMap(({ around }) => around.filter(({ uri }) => withProblems.has(uri)))
     .map(file => ({ uri: file.uri, text: file.text() }))
   return {
     kubernetesVersion: [...new Set(versions)].join(', ') || (given.kubernetesVersion ?? formatMinor(NEWEST)),
     problems,
-    texts: new Map([...configs, ...texts, ...led].map(({ uri, text }) => [uri, text])),
+    texts: new Map([...configs, ...texts, ...contextTexts].map(({ uri, text }) => [uri, text])),
     // A prefilter decides which Go files are kept, so only those with a problem are counted.
     files: files.map(({ uri }) => uri).filter(uri => !isGoFile(uri) || problems.some(problem => problem.uri === uri)),
     writable: new Set(files.filter(({ writable }) => writable).map(({ uri }) => uri)),
     notUtf8: new Set(files.filter(({ path, writable }) => path !== undefined && !writable).map(({ uri }) => uri)),
     documents: () =>
       texts.filter(({ uri }) => !isGoFile(uri)).reduce((sum, { text }) => sum + parseStream(text).documents.length, 0),
-    empty: () => groups.reduce((sum, group, i) => sum + emptyFiles(results[i], resolveCheckOptions(group, given)), 0),
+    empty: () =>
+      groups.reduce(
+        (sum, group, i) => sum + countFilesWithoutObjects(results[i], resolveCheckOptions(group, given)),
+        0,
+      ),
     ignored: ignored.length,
     unread: unread.length,
     hasFailed: terminal.hasFailed(),
@@ -333,9 +340,9 @@ function toReport(
 }
 
 /** The number of files without supported objects, by a quick text search where that is enough. */
-function emptyFiles(result: GroupResult | undefined, options: CheckOptions): number {
-  const odd = new Set(result?.problems.map(({ uri }) => uri))
-  const quiet = result?.texts.filter(({ uri }) => !odd.has(uri) && !isGoFile(uri)) ?? []
+function countFilesWithoutObjects(result: GroupResult | undefined, options: CheckOptions): number {
+  const urisWithProblems = new Set(result?.problems.map(({ uri }) => uri))
+  const quiet = result?.texts.filter(({ uri }) => !urisWithProblems.has(uri) && !isGoFile(uri)) ?? []
   return options.as
     ? 0
     : quiet.filter(source => !hasSupportedObjects(source, result?.snapshot.files.get(source.uri)?.stream)).length

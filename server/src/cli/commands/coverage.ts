@@ -80,6 +80,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   return 0
 }
 
+/** Reads the single audit policy at a path, with its configured options. Throws if a folder has none or several. */
 async function readPolicy(path: string, version: string | undefined, terminal: Terminal) {
   const given = { kubernetesVersion: requireSingleVersion(version, 'coverage') }
   const { groups } = await readFilesToCheck([path], terminal, {}, given)

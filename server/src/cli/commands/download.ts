@@ -98,7 +98,9 @@ async function readAllVersions(
   return [current.groups, (await readFilesToCheck([baseline], terminal, {}, given)).groups]
 }
 
-/** check builds the files of each configuration alone, and diff builds all together. Each way can lack other sources. */
+/**
+ * Opens the groups both separately, like `check`, and merged, like `diff`. The two can need different remote sources.
+ */
 function openAsCommandsDo(groups: readonly FileGroup[], given: CheckOptions): OpenGroup[] {
   const separate = groups.map(group => openFileGroup(group, given))
   return groups.length > 1 ? [...separate, openGroupsAsCluster(groups, given)] : separate
@@ -128,7 +130,7 @@ const PROGRESS_INTERVAL_MS = 200
 
 async function downloadWithProgress(options: DownloadOptions, terminal: Terminal) {
   let status = ''
-  // The line only appears after a time of silence, and a slow server causes no event.
+  // The progress line only appears on an update after a delay, and a slow server causes no updates.
   const timer = setInterval(() => terminal.progress(status), PROGRESS_INTERVAL_MS)
   try {
     return await downloadRemoteSources({
@@ -145,7 +147,7 @@ async function downloadWithProgress(options: DownloadOptions, terminal: Terminal
   }
 }
 
-/** A reason that many sources share, such as a missing program, is printed once. */
+/** Reports failed downloads grouped by reason, so that a missing program is mentioned once. */
 function reportFailures(failures: readonly DownloadFailure[], terminal: Terminal): void {
   for (const [reason, group] of groupBy(failures, failure => failure.reason)) {
     const addresses = group.map(({ source }) => toPrintableLine(formatRemoteSource(source))).sort()

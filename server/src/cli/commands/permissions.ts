@@ -67,14 +67,15 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   reportMissingBases([opened], terminal)
   const { snapshot, options } = opened
   const view = { ...terminal, nameObject: createObjectNamer(groups) }
-  if (request !== undefined) return tellHolders(request, snapshot, options, format, view)
+  if (request !== undefined) return printHolders(request, snapshot, options, format, view)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
   const listing = runWithProgress(listPermissions(who, snapshot, options), 'Listing permissions', terminal)
   await terminal.out(format === 'json' ? formatJsonOutput(listing, view) : formatPermissionsText(listing, view), format)
   return listing.permissions.length > 0 ? 0 : 1
 }
 
-async function tellHolders(
+/** Prints who can send the request, and returns 1 if no one can. */
+async function printHolders(
   text: string,
   snapshot: Snapshot,
   options: ExplainOptions,

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { joinShortList } from '../../analyzers/quoting.ts'
 import type { Reach } from '../../api/reach.ts'
-import { listConnections, listWorkloads, READABLE } from '../../features/query/reach.ts'
+import { listConnections, listWorkloads, MAX_LISTED_CONNECTIONS } from '../../features/query/reach.ts'
 import { parseScope } from '../../features/query/reach-scope.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { findNearestBy } from '../../kubernetes/nearest.ts'
@@ -78,7 +78,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const opened = openGroupsAsCluster(groups, options, values.target)
   reportMissingBases([opened], terminal)
   const { snapshot, options: settings } = opened
-  const mostConnections = format === 'json' ? undefined : READABLE
+  const mostConnections = format === 'json' ? undefined : MAX_LISTED_CONNECTIONS
   const listing = runWithProgress(
     listConnections(snapshot, { ...settings, workload, mostConnections }),
     'Listing connections',
@@ -101,7 +101,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   return 0
 }
 
-/** "reach web" and "reach web db" name workloads, unless files have these names. */
+/** Throws with a suggested command if the paths look like workload names, as in "reach web" or "reach web db". */
 function rejectWorkloadsAsPaths(words: readonly string[], cwd: string): void {
   const [from, to, ...others] = words
   const isName = (word: string) => isDns1123Label(word) && !existsSync(resolve(cwd, word))
@@ -110,7 +110,7 @@ function rejectWorkloadsAsPaths(words: readonly string[], cwd: string): void {
   throw createSuggestion(`${from}: no such file or folder.`, formatCommandLine(meant))
 }
 
-/** An unknown name is more likely a typo than a request for an empty answer. */
+/** Throws for an unknown --workload and suggests the nearest name, because a typo is likely. */
 function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: string, source: string): void {
   if (workloads.length === 0) return
   const { namespace, name } = parseScope(workload)

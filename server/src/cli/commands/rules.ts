@@ -24,12 +24,13 @@ export const rulesCommand: Command<typeof OPTIONS> = {
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { positionals } = args
   const paint = createPaint(terminal.color)
-  const parts = positionals.length === 0 ? [list(rulePages, paint)] : positionals.map(word => named(word, paint))
+  const parts =
+    positionals.length === 0 ? [list(rulePages, paint)] : positionals.map(word => formatRuleOrGroup(word, paint))
   await terminal.out(parts.join('\n'), 'text')
   return 0
 }
 
-function named(word: string, paint: Paint): string {
+function formatRuleOrGroup(word: string, paint: Paint): string {
   const page = ruleById(word)
   if (page) return describe(page, paint)
   const group = rulePages.filter(rule => rule.id.startsWith(`${word}/`) || presetOfRule(rule) === word)

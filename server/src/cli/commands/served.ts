@@ -82,9 +82,12 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   return printed > 0 && !isRejected ? 0 : 1
 }
 
-/** What no answer needs, and so only kustomize itself builds. */
+/**
+ * Kustomization fields that the built-in builder does not apply to the printed objects, because no answer needs them.
+ */
 const NOT_BUILT = /^(?:images|replicas|configMapGenerator|secretGenerator):/m
 
+/** Builds the targets with objects of every kind, and returns the objects as kube-apiserver would store them. */
 function serveTargets(
   groups: readonly FileGroup[],
   given: CheckOptions,

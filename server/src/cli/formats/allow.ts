@@ -1,4 +1,7 @@
-/** All words are comments, so that git apply accepts a patch, and kubectl apply accepts objects. */
+/**
+ * Formats the output of `allow`. All prose is printed as comments, so that the output can be piped to git apply or
+ * kubectl apply.
+ */
 import type { Allowance } from '../../api/allow.ts'
 import {
   formatCommentLine,
@@ -13,7 +16,7 @@ import { type FileChange, formatPatch } from './patch.ts'
 
 export const ALLOW_FORMATS = ['text', 'json'] as const
 
-/** `changes` are those of the first edit. */
+/** Formats the best edit as a patch, followed by notes and alternatives. `changes` are the best edit's file changes. */
 export function formatAllowance(
   { edits: [best, ...others], isAllowed, notes = [], advice = [], remaining }: Allowance,
   changes: readonly FileChange[],

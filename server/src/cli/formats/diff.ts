@@ -18,7 +18,7 @@ export const DIFF_FORMATS = ['text', 'markdown', 'json'] as const
 export interface DiffView {
   format: (typeof DIFF_FORMATS)[number]
   color: boolean
-  /** As in the option. */
+  /** The value of --baseline. */
   baseline: string | undefined
   failOn: FailOn | undefined
   reasons: readonly FailureReason[]
@@ -27,7 +27,7 @@ export interface DiffView {
 
 /** The parts of a report, before they are formatted. */
 interface Report {
-  /** The causes of `reasons`. */
+  /** The changes that fail the check. */
   failing: Block[]
   passing: Block[]
   notes: string[]
@@ -47,6 +47,7 @@ interface Row {
   isFailing?: true
 }
 
+/** Formats a diff. Without --verbose, a report that fails --fail-on is truncated to a fixed number of lines. */
 export function formatDiff(diff: Diff, view: DiffView): string {
   if (view.format === 'json') return `${JSON.stringify(diff)}\n`
   const paint = createPaint(view.color && view.format === 'text')
@@ -63,6 +64,10 @@ export function formatDiff(diff: Diff, view: DiffView): string {
   return frame(shortenBody(withFewTitles, rows.length, room))
 }
 
+/**
+ * Splits the changes into failing and passing. With --fail-on danger, changes behind opt-in chart values are only
+ * summarized.
+ */
 function planReport(diff: Diff, { failOn, reasons: given, isVerbose, baseline }: DiffView): Report {
   const reasons = failOn ? given : []
   const optIns = failOn === 'danger' ? summarizeOptInEntries(diff) : []
@@ -131,7 +136,7 @@ function frameText(body: readonly Row[], { totals, reasons }: Report, { baseline
 }
 
 function frameMarkdown(body: readonly Row[], { totals, reasons }: Report, { baseline }: DiffView): string {
-  // In code, a name cannot become a link, a picture or a mention. GitHub colors the lines that start with + and -.
+  // A code block keeps names from becoming links, images or mentions. GitHub colors the lines that start with + and -.
   const lines = body.map(({ text }) => text.replace(/^ {2}(?=[-+~?=] )/, ''))
   const backticks = lines.join('\n').match(/`+/g) ?? []
   const fence = '`'.repeat(backticks.reduce((most, { length }) => Math.max(most, length + 1), 3))

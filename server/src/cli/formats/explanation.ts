@@ -28,7 +28,10 @@ export type ExplanationFormatName = keyof typeof explanationFormats
 
 export const EXPLANATION_FORMATS = Object.keys(explanationFormats) as ExplanationFormatName[]
 
-/** The parts of the output for a text that is one or several requests; `main` is the index of the main one. */
+/**
+ * Formats the answers for one input, which can expand to several requests, as a kubectl command does. `main` is the
+ * index of the main request.
+ */
 export function formatAnswers(
   format: ExplanationFormatName,
   answers: readonly AnsweredRequest[],
@@ -55,7 +58,7 @@ function json({ request, explanations, main }: AnsweredRequest, view: View): str
   return formatJsonOutput({ request, ...(main && { main }), explanations }, view)
 }
 
-/** For each answer: the verdict with the request, its causes, what would change it, what is assumed, and the tree. */
+/** Formats each answer as text: the verdict, its causes, what would change it, the assumptions, and the rule tree. */
 function text({ request, explanations }: AnsweredRequest, view: View): string {
   const paint = createPaint(view.color)
   const title = toPrintableLine(formatRequestTitle(request))
@@ -68,7 +71,7 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
       ...listSentences(explanation).map(sentence => formatSentence(sentence, paint, view)),
       ...explanation.notes.map(toPrintableLine),
       ...formatTargetLines({ ...explanation, notes: [] }).map(line => paint.dim(toPrintableLine(line))),
-      ...drawn(toBranches(outlineAnswer(explanation), paint, view)),
+      ...drawTree(toBranches(outlineAnswer(explanation), paint, view)),
       '',
     ].join('\n')
   })
@@ -80,7 +83,10 @@ function formatSentence({ text, step }: Sentence, paint: Paint, view: View): str
   return place === '' ? toPrintableLine(text) : `${toPrintableLine(text)}  ${paint.dim(place)}`
 }
 
-/** Conditions are next to their rule, and groups and notes have no line of their own. */
+/**
+ * Returns the location of a policy or rule step. Other steps get none: conditions are next to their rule, and groups
+ * and notes have no source line.
+ */
 function placeOf({ role, uri, range }: TraceStep, { nameObject }: View): string {
   if (role !== 'policy' && role !== 'rule') return ''
   return toPrintableLine(nameObject?.(uri, range) ?? formatFileLine(uri, range))
@@ -91,7 +97,7 @@ interface Branch {
   below: Branch[]
 }
 
-/** Without --verbose, only the rows that are open show their children. */
+/** Converts outline rows to tree branches. Without --verbose, only expanded rows show their children. */
 function toBranches(given: readonly OutlineRow[], paint: Paint, view: View, placeAbove = ''): Branch[] {
   const rows = given.flatMap((row): OutlineRow[] => (view.isVerbose && !('step' in row) ? row.children : [row]))
   const labels = rows.map(row => toPrintableLine('step' in row ? row.step.label : row.label))
@@ -114,9 +120,9 @@ function toBranches(given: readonly OutlineRow[], paint: Paint, view: View, plac
   })
 }
 
-function drawn(branches: readonly Branch[]): string[] {
+function drawTree(branches: readonly Branch[]): string[] {
   return branches.flatMap(({ line, below }, i) => {
     const last = i === branches.length - 1
-    return [`${last ? '└' : '├'} ${line}`, ...drawn(below).map(inner => `${last ? ' ' : '│'} ${inner}`)]
+    return [`${last ? '└' : '├'} ${line}`, ...drawTree(below).map(inner => `${last ? ' ' : '│'} ${inner}`)]
   })
 }

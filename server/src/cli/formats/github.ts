@@ -8,7 +8,7 @@ export function formatGithubReport({ problems }: CheckReport, { nameObject }: Vi
   return problems.map(problem => `${workflowCommand(problem, nameObject?.(problem.uri, problem.range))}\n`).join('')
 }
 
-/** `object` is the place in a running cluster, which has no file to annotate. */
+/** Formats one problem as an annotation. `object` names an object in a live cluster, which has no file to annotate. */
 function workflowCommand({ uri, range, rule, severity, message, versions }: Problem, object?: string): string {
   const { start, end } = range
   const place: [string, string | number][] = [

@@ -8,7 +8,10 @@ interface Placed {
   edits?: { uri: string }[]
 }
 
-/** In a running cluster, a place has the name of its `object` instead of a range, and a fix has no edits. */
+/**
+ * Serializes a result. For objects in a live cluster, it replaces each range with the object's name, and drops the
+ * edits of fixes.
+ */
 export function formatJsonOutput(value: unknown, { nameObject }: Pick<View, 'nameObject'>, indent?: number): string {
   const named = (_: string, property: Placed | null | undefined) => {
     if (Array.isArray(property?.edits))

@@ -35,8 +35,8 @@ const bySeverity = (problems: readonly Problem[]): string[] =>
   })
 
 /**
- * Only the blocks, separated by empty lines; `texts` by URI. A repeated message has no excerpt and no fix. Repeated
- * information is only counted, in its first block.
+ * Formats the problems without the summary. `texts` maps URIs to file contents. A duplicate message gets no excerpt or
+ * fix, and informational duplicates are only counted.
  */
 export function formatProblemBlocks(
   problems: readonly Problem[],

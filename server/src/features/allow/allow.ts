@@ -1,6 +1,7 @@
 /**
- * The edits that allow requests, the most natural one first. An analyzer has candidate edits for what denies. Written into the
- * files, each is a proposed edit. Asked again, and compared with the files as they are, it becomes a verified edit.
+ * Finds edits that allow denied requests, best edit first. An analyzer suggests candidate edits for each denial. A
+ * candidate edit that is applied to the file texts is a proposed edit. It becomes a verified edit once the query has
+ * been rerun on the edited files and those have been diffed against the originals.
  */
 
 import type { Allowance, AllowEdit, AllowOptions } from '../../api/allow.ts'
@@ -21,14 +22,14 @@ import type { Search, VerifiedEdit } from './verified-edit.ts'
 import { createEmptyEdit } from './verified-edit.ts'
 
 interface AllowSettings extends AllowOptions {
-  /** The requests are the lines of a file or a pipe. */
+  /** True if the requests were read from a file or a pipe. */
   isLog?: boolean
 }
 
 /**
- * Finds the edits that allow the requests. A request that we never allow is reported with the reason, unless it is
- * already allowed. A single audit event that was authorized asks for something else: an edit of the audit policy that
- * logs it less.
+ * Finds the edits that allow the requests. A request that is unsafe to grant (see `explainRefusal`) is reported with
+ * the reason, unless it is already allowed. As a special case, a single audit event that was authorized yields an audit
+ * policy edit that stops logging it.
  */
 export function* allowRequests(
   requests: readonly Request[],
@@ -63,8 +64,8 @@ export function* allowRequests(
 }
 
 /**
- * Searches the edits for the first target that denies. If other copies of the objects deny too, edits for them
- * follow.
+ * Finds the edits for the first target that denies the requests. If other copies of the objects also deny them, appends
+ * an edit for each copy.
  */
 function* findEdits(requests: readonly Request[], common: Omit<Search, 'questions'>): Task<Allowance> {
   const { start, options, omissions } = common
@@ -100,7 +101,7 @@ function* describeWithAdvice(edit: VerifiedEdit, search: Search): Task<AllowEdit
   return advice.length > 0 ? { ...described, advice } : described
 }
 
-/** The best edit for each copy that the first edit leaves alone. */
+/** Returns the best edit for each named copy. These are the copies that the first edit does not fix. */
 function* editOtherCopies(names: readonly string[], searches: readonly Search[]): Task<AllowEdit[]> {
   const needed = searches.filter(({ questions }) => questions.some(({ copy }) => copy && names.includes(copy.name)))
   const edits = yield* mapTask(needed, function* (search) {
@@ -110,7 +111,10 @@ function* editOtherCopies(names: readonly string[], searches: readonly Search[])
   return edits.flat()
 }
 
-/** For each cluster that denies the first denied question: all questions, each with its copy that is most like that cluster. */
+/**
+ * Returns one list of questions per cluster that denies the first denied question. Each list has all questions, and
+ * assigns each question the denying copy that shares the most targets with that cluster.
+ */
 function* questionsForEachCopy(
   requests: readonly Request[],
   snapshot: Snapshot,
@@ -132,7 +136,10 @@ function* questionsForEachCopy(
   })
 }
 
-/** The second edit is the one that opens least, for those who do not want what the first one adds. */
+/**
+ * Puts the edit with the fewest side effects in second place, for users who do not want the extra access that the first
+ * edit grants.
+ */
 function* withExactSecond(edits: readonly VerifiedEdit[], search: Search): Task<VerifiedEdit[]> {
   const [best, ...rest] = edits
   if (!best || search.options.exact || !best.candidateEdits.some(({ isUsual, correction }) => isUsual || correction))
@@ -145,7 +152,7 @@ function* withExactSecond(edits: readonly VerifiedEdit[], search: Search): Task<
   return [...new Set([best, ...(isWorthIt ? [least] : []), ...rest])]
 }
 
-/** The same for the requests of the library. */
+/** Parses the inputs and runs `allowRequests` synchronously, for the library API. */
 export function allowInputs(
   inputs: readonly (Request | string)[],
   snapshot: Snapshot,

@@ -1,4 +1,4 @@
-/** Where a change of a built object is written: in its own file, a patch, a template or the values that have it. */
+/** Maps changes of a built object to its sources: the manifest, a patch, a Helm template or a values file. */
 
 import { groupBy } from '../../base/group-by.ts'
 import { findWrittenPlace, type KubernetesObject, labelsAddedToSelectors } from '../../objects/object.ts'
@@ -22,20 +22,23 @@ import {
   isInRangeLoop,
 } from './template.ts'
 
-/** The file edits for the changes of an object. Returns [] if one of the changes has no place. */
+/** Returns the file edits for the changes of an object, or [] if any change has no editable source. */
 export function writeChanges(built: KubernetesObject, given: readonly Change[], snapshot: Snapshot): FileEdit[] {
   const changes = given.map(change =>
     'value' in change ? { ...change, value: withoutAddedLabels(change.value, built) } : change,
   )
   if (!built.rendered) return editWhereWritten(built, changes, snapshot)
-  if (changes.some(change => widensLogic(built, change, snapshot))) return []
+  if (changes.some(change => extendsConditionalItem(built, change, snapshot))) return []
   const byPlace = groupBy(changes, change => [...change.path, change.op === 'append' && change.index].join())
-  const edits = Array.from(byPlace.values(), samePlace => inChart(built, samePlace, snapshot))
+  const edits = Array.from(byPlace.values(), samePlace => editChartSources(built, samePlace, snapshot))
   return edits.every(({ length }) => length > 0) ? edits.flat() : []
 }
 
-/** With other values, such an item can have further resources or ports, which the change would also open. */
-function widensLogic(built: KubernetesObject, { path, op }: Change, snapshot: Snapshot): boolean {
+/**
+ * Checks whether a change adds to a list item that depends on template logic. With other chart values, such an item can
+ * have more resources or ports, which the change would also open.
+ */
+function extendsConditionalItem(built: KubernetesObject, { path, op }: Change, snapshot: Snapshot): boolean {
   if (op !== 'append' && op !== 'insert') return false
   const item = path.findIndex((step, i) => i >= built.path.length && typeof step === 'number')
   if (item < 0) return false
@@ -45,21 +48,21 @@ function widensLogic(built: KubernetesObject, { path, op }: Change, snapshot: Sn
   )
 }
 
-/** kustomize adds them to selectors again. */
+/** Removes the podSelector labels that kustomize adds during the build, since it will add them again. */
 export const withoutAddedLabels = (value: Json, built: KubernetesObject): Json =>
   mapStrings(value, (text, keys) =>
     keys.at(-3) === 'podSelector' && labelsAddedToSelectors(built).get(String(keys.at(-1))) === text ? undefined : text,
   )
 
 /**
- * Translates changes of a built object into edits of the files that its fields come from. Returns none unless every
- * change has a place.
+ * Translates changes of a built object into edits of the files that its fields come from. Returns [] if any change has
+ * no editable source.
  */
 function editWhereWritten(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
   const written = changes.flatMap(change => {
-    const place = writtenAt(built, change.path)
+    const place = findValueSource(built, change.path)
     if (!place) return []
-    // The list that is written can have other items than the one that is built.
+    // The source list can have different items than the built list, so the index does not carry over.
     const position = change.op === 'append' && (built.rendered || built.patches?.length) ? { index: undefined } : {}
     return { object: place.object, change: { ...change, ...position, path: place.path } }
   })
@@ -78,16 +81,16 @@ function editWhereWritten(built: KubernetesObject, changes: readonly Change[], s
 }
 
 /**
- * Translates changes of a rendered object into edits of its chart. The changes have the same place. The text in a
- * "range" is also that of other objects.
+ * Translates changes of a rendered object into edits of its chart. All changes must have the same path. Returns []
+ * inside a "range" loop, because the loop body also renders other objects.
  */
-function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
+function editChartSources(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
   const [first] = changes
   if (!first) return []
   const { path } = first
   const neighbor =
     first.op === 'append' && first.index ? findItemInTemplate(built, [...path, first.index - 1], snapshot) : undefined
-  const source = writtenAt(built, path)?.object
+  const source = findValueSource(built, path)?.object
   if (!neighbor && source && !isFromTemplate(source, built)) return editWhereWritten(built, changes, snapshot)
   const isScalarItem = typeof path.at(-1) === 'number' && nodeAt(built.document.root, path)?.type === 'scalar'
   const key = neighbor ?? findKeyInTemplate(built, isScalarItem ? path.slice(0, -1) : path, snapshot)
@@ -111,9 +114,9 @@ function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: 
   return [reveal(insertAfterTemplateKey(key, column, indentedTo(column + dashIndent)))]
 }
 
-/** Finds where a value of a built object is written. Its first scalar leads there. */
-function writtenAt(built: KubernetesObject, path: Path): { object: KubernetesObject; path: Path } | undefined {
-  const below = firstScalarIn(built, path)
+/** Finds the source object and path of a built value, by tracing the first scalar inside the value. */
+function findValueSource(built: KubernetesObject, path: Path): { object: KubernetesObject; path: Path } | undefined {
+  const below = findFirstScalarPath(built, path)
   const { object, at } = findWrittenPlace(built, atValue([...path, ...below]))
   const full = at.span ? pathAt(object.document.root, at.span.end) : at.path
   const ownerPath = full.slice(0, full.length - below.length)
@@ -122,7 +125,7 @@ function writtenAt(built: KubernetesObject, path: Path): { object: KubernetesObj
     : undefined
 }
 
-function firstScalarIn({ root, path: start }: KubernetesObject, path: Path): Path {
+function findFirstScalarPath({ root, path: start }: KubernetesObject, path: Path): Path {
   const steps: Path[number][] = []
   for (let node = nodeAt(root, path.slice(start.length)); node?.type === 'mapping' || node?.type === 'sequence'; ) {
     const entry = node.type === 'mapping' ? node.entries[0] : undefined

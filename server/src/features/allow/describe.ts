@@ -1,4 +1,4 @@
-/** An edit in words: what it grants, what else it opens, and what it leaves alone. */
+/** Describes an edit for the user: its grants, its side effects, and the copies that it does not fix. */
 
 import type { CandidateEdit } from '../../analyzers/candidate-edit.ts'
 import { formatPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
@@ -15,7 +15,10 @@ import { findOtherDenyingTargets } from './question.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 import { findUnstatedEffects } from './verified-edit.ts'
 
-/** Puts a verified edit into words: what it does, where it applies, what else it allows, and the dangers of that. */
+/**
+ * Converts a verified edit to the public `AllowEdit`, with sentences about its purpose, affected targets, side effects
+ * and dangers.
+ */
 export function* describeEdit(verified: VerifiedEdit, { start, questions, options }: Search): Task<AllowEdit> {
   const edit = { ...verified, alsoOpens: yield* verified.findAllChanges() }
   const { texts, printed, candidateEdits, alsoOpens } = edit
@@ -29,9 +32,9 @@ export function* describeEdit(verified: VerifiedEdit, { start, questions, option
   const sentences = [
     ...formatAdvice(candidateEdits),
     ...Array.from(toggles, title => `This applies with ${title}`),
-    ...sentenceAbout('It changes', yield* changedTargets(edit), 2),
+    ...formatListSentence('It changes', yield* changedTargets(edit), 2),
     ...(addsAddressToTemplate(edit, start.snapshot) ? ['The address is then fixed for every user of the chart'] : []),
-    ...sentenceAbout('It also allows', formatEffects(findUnstatedEffects(edit))),
+    ...formatListSentence('It also allows', formatEffects(findUnstatedEffects(edit))),
     ...dangersIn(sideChanges)
       .filter(danger => !dangersIn(candidateEdits).includes(danger))
       .map(warn),
@@ -48,7 +51,10 @@ export function* describeEdit(verified: VerifiedEdit, { start, questions, option
   }
 }
 
-/** An address belongs to one installation, and the users of a chart cannot change its templates. */
+/**
+ * Checks whether an edit hard-codes a CIDR in a Helm template. An address is specific to one installation, and a
+ * chart's users cannot change its templates.
+ */
 function addsAddressToTemplate({ texts }: VerifiedEdit, before: Snapshot): boolean {
   const countRanges = (text = '') => text.match(/\bcidr"?:/g)?.length ?? 0
   return [...texts].some(([uri, text]) => {
@@ -58,7 +64,7 @@ function addsAddressToTemplate({ texts }: VerifiedEdit, before: Snapshot): boole
   })
 }
 
-const sentenceAbout = (start: string, items: readonly string[], fewest = 1): string[] =>
+const formatListSentence = (start: string, items: readonly string[], fewest = 1): string[] =>
   items.length >= fewest ? [`${start} ${items.length === 2 ? listAnd(items) : formatShortList(items, unquoted)}`] : []
 
 const dangersIn = (causes: readonly { danger?: string | undefined }[]): string[] => [
@@ -79,7 +85,7 @@ function formatEffects({ permissions, connections }: Diff): string[] {
 const formatGrant = ({ rule, subject, buckets = [] }: PermissionChange): string =>
   `${formatPermissions(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${formatSubjectName(subject)}`
 
-/** The names of the targets that are built from an edited file, such as the overlays of a base. */
+/** Returns the names of the targets that are built from an edited file, such as the overlays of a base. */
 function* changedTargets({ snapshot, texts }: VerifiedEdit): Task<string[]> {
   const { built, charts } = yield* snapshot.targets()
   const paths = [...texts.keys()].map(uri => resolvePath(uri))

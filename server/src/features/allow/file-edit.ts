@@ -1,4 +1,4 @@
-/** Edits of the files that the user writes. */
+/** Utilities for editing source files. */
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
@@ -14,7 +14,7 @@ export interface FileEdit extends SpanEdit {
   uri: string
 }
 
-/** The new text of each file. */
+/** Applies edits in memory and returns the new text of each edited file, by URI. */
 export const applyFileEdits = (edits: readonly FileEdit[], { files }: Snapshot): Map<string, string> =>
   new Map(
     Array.from(
@@ -25,7 +25,10 @@ export const applyFileEdits = (edits: readonly FileEdit[], { files }: Snapshot):
 
 export const isInFolder = (uri: string, folder: string): boolean => resolvePath(uri).startsWith(toFolderPrefix(folder))
 
-/** Where a document of `built` starts. undefined if it is in a string, an archive, another author's chart or the output of a program. */
+/**
+ * Returns the file offset of `written`, a source document of `built`. Returns undefined if the document is not editable
+ * because it is in a string, an archive, a vendored chart or command output.
+ */
 export function findDocumentOffset(
   written: KubernetesObject,
   built: KubernetesObject,
@@ -42,11 +45,14 @@ export const placeEditsInFile = (uri: string, offset: number | undefined, edits:
     ? []
     : edits.map(({ span, newText }) => ({ uri, newText, span: { start: span.start + offset, end: span.end + offset } }))
 
-/** Replaces each string, or removes its entry. `keys` lead to it. */
+/**
+ * Maps each string in a JSON value. `map` receives the key path without list indexes, and returns undefined to remove
+ * the entry.
+ */
 export const mapStrings = (value: Json, map: (text: string, keys: Path) => string | undefined, keys: Path = []): Json =>
   mapScalars(value, (scalar, path) => (typeof scalar === 'string' ? (map(scalar, path) ?? null) : scalar), keys)
 
-/** Replaces each scalar. null removes its entry. */
+/** Maps each scalar in a JSON value. `map` returns null to remove a mapping entry. */
 export function mapScalars(value: Json, map: (scalar: Json, keys: Path) => Json, keys: Path = []): Json {
   if (Array.isArray(value)) return value.map(item => mapScalars(item, map, keys))
   if (typeof value !== 'object' || value === null) return map(value, keys)

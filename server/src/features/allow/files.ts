@@ -23,13 +23,16 @@ import type { AskedCluster } from './question.ts'
 
 export interface Placement {
   edits: FileEdit[]
-  /** It changes a base or a chart, although overlays that were not read can use it, or writes the names of one overlay there. */
+  /** True if the edits change a base or chart that unread overlays may use, or write overlay-specific names into it. */
   isInBase: boolean
-  /** It only changes one overlay, although the denying policy is in a base and all overlays deny. */
+  /**
+   * True if the edits change only one overlay, although the denying policy is in a base and all overlays deny the
+   * request.
+   */
   missesOtherOverlays?: boolean
 }
 
-/** The ways to write all edits, the best first. */
+/** Returns the alternative ways to write all object edits to files, best first. */
 export function findPlacements(edits: readonly ObjectEdit[], snapshot: Snapshot, cluster: AskedCluster): Placement[] {
   const objectEdits = edits.filter(edit => 'object' in edit)
   const ofChanges = Array.from(
@@ -60,20 +63,20 @@ function placeChanges(
   const generated = edits.some(({ uri }) => uri === object.uri) ? findGeneratedRole(object, snapshot) : undefined
   if (generated && ofObject.some(({ replacesEntries }) => replacesEntries)) return []
   if (generated) edits.push(...editMarkers(addedRules, generated))
-  // Without a named target all overlays were read, so the diff shows what a change of their base opens.
-  const overlays = hasNamedTargets(snapshot) ? kustomizationsAbove(object, snapshot, candidate.targets) : []
+  // Without configured targets, all overlays were read, so the diff shows every side effect of changing their base.
+  const overlays = hasNamedTargets(snapshot) ? findIncludingKustomizations(object, snapshot, candidate.targets) : []
   return edits.length > 0 ? [{ edits, isInBase: edits.some(createBaseTest(object, overlays, snapshot)) }] : []
 }
 
 /**
- * Finds the files for new objects. They go into the outermost overlay. But if several overlays have the request, their
- * common base serves all of them.
+ * Finds the files for new objects. The outermost overlay is preferred, unless the request applies to several overlays,
+ * where their common base fixes all of them.
  */
 function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedCluster): Placement[] {
-  return neighborsFor(edit, cluster, snapshot).flatMap(near => {
+  return findNeighborGroups(edit, cluster, snapshot).flatMap(near => {
     const [neighbor] = near
     if (!neighbor) return []
-    const overlays = kustomizationsAbove(neighbor, snapshot, cluster.candidate.targets)
+    const overlays = findIncludingKustomizations(neighbor, snapshot, cluster.candidate.targets)
     const isInBase = createBaseTest(neighbor, overlays, snapshot)
     const placements = findPlacesForObjects({ ...edit, near }, overlays, snapshot).filter(({ length }) => length > 0)
     const needsBase = placements.some(edits => edits.some(isInBase)) && cluster.areAllAlternativesDenied()
@@ -89,7 +92,10 @@ function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedClu
 
 const hasNamedTargets = ({ settings }: Snapshot): boolean => settings.targets !== undefined
 
-/** Returns whether an edit is outside of the outermost overlay, or outside of the values that the user has named. */
+/**
+ * Returns a predicate for edits of a base: edits outside the outermost overlay or, for a chart, outside the configured
+ * values files.
+ */
 function createBaseTest(object: KubernetesObject, overlays: readonly Kustomization[], snapshot: Snapshot) {
   const top = overlays.at(-1)
   const isNamed = hasNamedTargets(snapshot)
@@ -104,7 +110,10 @@ function createBaseTest(object: KubernetesObject, overlays: readonly Kustomizati
   return ({ uri }: FileEdit) => !isInFolder(uri, top.folder) || nested.some(({ folder }) => isInFolder(uri, folder))
 }
 
-/** Overlays build different objects from the same text. */
+/**
+ * Checks whether a target contains a built object. Names are compared as well, because overlays build different objects
+ * from the same source document.
+ */
 const hasObject = ({ resources }: Target, object: KubernetesObject): boolean =>
   resources.some(({ object: applied }) => {
     if (applied.uri !== object.uri || applied.index !== object.index) return false
@@ -113,15 +122,19 @@ const hasObject = ({ resources }: Target, object: KubernetesObject): boolean =>
   })
 
 /**
- * Groups of objects that new ones can be written next to, the best first. Any other file belongs to another application, and
- * would take the new objects with it when that is removed.
+ * Returns groups of existing objects that the new objects can be written next to, best group first. Any other file
+ * belongs to another application, and removing that application would also delete the new objects.
  */
-function neighborsFor({ near, account }: NewObjects, cluster: AskedCluster, snapshot: Snapshot): KubernetesObject[][] {
+function findNeighborGroups(
+  { near, account }: NewObjects,
+  cluster: AskedCluster,
+  snapshot: Snapshot,
+): KubernetesObject[][] {
   const isWritable = ({ uri }: KubernetesObject) => snapshot.files.has(uri)
   const { candidate, selected } = cluster
   const installers = near.flatMap(object => installedChartOf(object)?.inlineValues?.object ?? [])
   const installer = installers[0] ?? (account && installerOfAccount(account, candidate.targets))
-  // A person has no application, so the overlay or folder that the user has selected is their place.
+  // A human user belongs to no application, so the new objects go into the selected overlay or folder.
   const isOutsideOfSelection = !near.some(object => selected.some(target => hasObject(target, object)))
   const inSelection = selected
     .filter(target => !isEntryPoint(target))
@@ -136,8 +149,9 @@ function neighborsFor({ near, account }: NewObjects, cluster: AskedCluster, snap
 }
 
 /**
- * Finds the application that installs an account. Charts name an account after their release. So of the applications in
- * its namespace, the name tells which one it is from.
+ * Finds the Application or HelmRelease that probably installs a service account from a source that was not read. Charts
+ * name accounts after their release, so the heuristic picks the installer for that namespace with the longest name that
+ * appears in the account name.
  */
 function installerOfAccount(
   { namespace, name }: { namespace: string; name: string },
@@ -152,8 +166,8 @@ function installerOfAccount(
   return longest ?? (installers.length === 1 ? installers[0] : undefined)
 }
 
-/** The kustomizations that include an object's file. The innermost comes first. */
-function kustomizationsAbove(
+/** Returns the kustomizations that include an object's file, innermost first. */
+function findIncludingKustomizations(
   object: KubernetesObject,
   snapshot: Snapshot,
   targets: readonly Target[],
@@ -178,7 +192,8 @@ function kustomizationsAbove(
       .get(kustomization)
       ?.some(file => typeof file === 'object' && 'uri' in file && file.uri === uri)
   const above = kustomizations.filter(includesFile)
-  // One entry point can apply a base through several overlays. Those that set another namespace build another copy.
+  // An entry point can apply a base through several overlays. Overlays that set a different namespace build a different
+  // copy of the object.
   const namespaceOf = (kustomization: Kustomization) => createReader(kustomization.object.root, []).text('namespace')
   const { namespace } = readObjectName(object)
   const isNamespaceFromOverlay =

@@ -17,13 +17,17 @@ const isFromChart = (object: KubernetesObject | undefined, { chart }: InstalledC
 const hasPeerInChart = ({ peer }: DeniedSide, installed: InstalledChart): boolean =>
   peer.type === 'pod' && isFromChart(peer.workload, installed)
 
-/** Whether every user of a chart needs the edit, so that it belongs in a template. Lists in the values are for other peers. */
+/**
+ * Checks whether all denied peers belong to the chart itself. Every user of the chart then needs the edit, so it
+ * belongs in a template. Rule lists in the values are meant for external peers.
+ */
 export const isInternalToChart = ({ sides = [] }: Denial, installed: InstalledChart): boolean =>
   sides.every(side => hasPeerInChart(side, installed))
 
 /**
- * Whether a candidate edit, written into a template, would give all users of the chart a caller of one installation. Egress rules are
- * usually the same for all users, and a template with a namespaceSelector already names pods outside the chart.
+ * Checks whether a candidate edit would hard-code an installation-specific ingress peer in a chart's template. Egress
+ * rules are exempt because they are usually the same for all users. So is a template with a namespaceSelector, which
+ * already refers to pods outside the chart.
  */
 export function addsCallerToChart(candidateEdit: CandidateEdit, { sides = [] }: Denial, snapshot: Snapshot): boolean {
   const ingress = sides.find(({ side }) => side === 'ingress')
@@ -31,7 +35,7 @@ export function addsCallerToChart(candidateEdit: CandidateEdit, { sides = [] }: 
   return candidateEdit.edits.some(edit => {
     const objects = objectsOfEdit(edit)
     const installed = objects[0] && installedChartOf(objects[0])
-    // An application of these files is the chart's one installation.
+    // If an Application or HelmRelease in the repository installs the chart, that counts as its only installation.
     if (!installed || installed.inlineValues || hasPeerInChart(ingress, installed)) return false
     if (ingress.selectedEnd && !isFromChart(ingress.selectedEnd, installed)) return false
     return ingress.peer.type === 'address'
@@ -40,13 +44,13 @@ export function addsCallerToChart(candidateEdit: CandidateEdit, { sides = [] }: 
   })
 }
 
-/** Also finds one in a disabled block. */
+/** Searches the template text, so a namespaceSelector in a disabled block also counts. */
 function hasNamespaceSelector(built: KubernetesObject, snapshot: Snapshot): boolean {
   const template = findKeyInTemplate(built, [...built.path, 'spec'], snapshot)?.text ?? built.document.text
   return /\bnamespaceSelector:/.test(template)
 }
 
-/** Whether an edit gives its files a new error or warning of `check`. */
+/** Checks whether an edit introduces a `check` error or warning in the edited files. */
 export function* addsWarning(
   before: Snapshot,
   after: Snapshot,
@@ -59,7 +63,7 @@ export function* addsWarning(
   return [...rulesAfter].some(([rule, problems]) => problems.length > (rulesBefore.get(rule)?.length ?? 0))
 }
 
-/** The errors and warnings of some files, by rule. */
+/** Returns the errors and warnings in the given files, grouped by rule. */
 function* listBrokenRules(snapshot: Snapshot, uris: readonly string[], options: CheckOptions) {
   const documents = uris.flatMap(uri =>
     (snapshot.files.get(uri)?.stream().documents ?? []).map(document => ({ uri, document })),
@@ -73,7 +77,10 @@ function* listBrokenRules(snapshot: Snapshot, uris: readonly string[], options: 
   )
 }
 
-/** Whether a candidate edit puts an error about one namespace into a ClusterRole that an earlier candidate edit of the same edit has created. */
+/**
+ * Checks whether a candidate edit grants a namespaced request through a ClusterRole that an earlier step of the same
+ * edit created.
+ */
 export function widensNewClusterRole(
   { edits }: CandidateEdit,
   { requests }: Denial,

@@ -1,4 +1,7 @@
-/** An audit event that was not denied needs no permission. Whoever pastes it usually has too many of them in the log. */
+/**
+ * Handles pasted audit events that were authorized. They need no permission, so the user probably wants fewer of them
+ * in the audit log.
+ */
 
 import type { Allowance } from '../../api/allow.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
@@ -13,7 +16,7 @@ export const NOT_DENIED = 'The event was not denied, so no permission is missing
 export const wasAuthorized = (request: Request): request is ApiRequest =>
   'verb' in request && request.wasAllowed === true
 
-/** For each audit policy that logs the request, the edit that stops this. */
+/** Returns an edit that sets the request's level to None, for each audit policy that logs the request. */
 export function* logLess(request: ApiRequest, snapshot: Snapshot, options: ExplainOptions): Task<Allowance> {
   const policies = snapshot.written().policies.filter(({ analyzer }) => analyzer.id === 'audit-policy')
   const allowances = yield* mapTask(policies, ({ object }) =>

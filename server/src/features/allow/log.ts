@@ -1,4 +1,4 @@
-/** The edit after which an audit policy logs requests at a level. It is proved like those of `allowRequests`. */
+/** Edits an audit policy so that it logs requests at a given level. As in `allowRequests`, each edit is verified. */
 
 import { planLevelEdits } from '../../analyzers/audit-policy/level-edits.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
@@ -24,7 +24,7 @@ import { applyFixes } from '../fix/apply-fixes.ts'
 import { planEdits } from '../fix/plan-edits.ts'
 import { explainRefusal } from './pasted-text.ts'
 
-/** The policy after some edits. */
+/** The audit policy with the edits so far applied. */
 interface EditedPolicy {
   text: string
   object: KubernetesObject
@@ -32,7 +32,7 @@ interface EditedPolicy {
   alsoOpens: Diff
 }
 
-/** What stays the same while the requests are logged one after the other. */
+/** The inputs that are shared by the edits for all requests. */
 interface LogGoal {
   snapshot: Snapshot
   original: SupportedObject
@@ -90,21 +90,27 @@ const findPolicyInText = (
     .flatMap(object => (object.index === document && reader.policyOf(object)) || [])
     .find(({ analyzer }) => analyzer.id === 'audit-policy')
 
-/** The policy that logs one more request at the level, or why there is none. */
+/**
+ * Edits the policy so that one more request gets the desired level. Returns the reason as a string if that is not
+ * possible.
+ */
 function* editLevel(policy: EditedPolicy, request: ApiRequest, goal: LogGoal): Task<EditedPolicy | string> {
   const plans = planLevelEdits(policy.object, request, goal.level, goal.version)
   if (plans === undefined) return policy
   const refusal = explainRefusal(request, 'typed')
   if (refusal !== undefined) return refusal
   if (typeof plans === 'string') return plans
-  const proved = (yield* mapTask(plans, plan => provePlan(plan, policy, request, goal))).flat()
-  // Changing a rule can affect far more than its diff has entries, so it only comes before a new rule if it is exact.
+  const proved = (yield* mapTask(plans, plan => verifyPlan(plan, policy, request, goal))).flat()
+  // Changing a rule can affect far more requests than its diff lists, so it only wins over adding a rule if it has no
+  // side effects.
   const exact = proved.find(({ alsoOpens }) => alsoOpens.audit.length + alsoOpens.notCompared.length === 0)
   return exact ?? proved.at(-1) ?? 'The rules cannot be edited safely'
 }
 
-/** Applies a plan, and reads the policy again. [] if the request does not have the level afterwards. */
-function* provePlan(plan: FixPlan, policy: EditedPolicy, request: ApiRequest, goal: LogGoal): Task<EditedPolicy[]> {
+/**
+ * Applies a plan and reparses the policy to verify it. Returns [] if the request still does not get the desired level.
+ */
+function* verifyPlan(plan: FixPlan, policy: EditedPolicy, request: ApiRequest, goal: LogGoal): Task<EditedPolicy[]> {
   const { snapshot, original, level, version, requests } = goal
   const { uri, index } = original.object
   const edits = planEdits(policy.object, plan).map(edit => ({ ...edit, uri }))
@@ -117,7 +123,7 @@ function* provePlan(plan: FixPlan, policy: EditedPolicy, request: ApiRequest, go
   return [{ text, object, titles: [...policy.titles, plan.title], alsoOpens }]
 }
 
-/** Puts an edit of an audit policy into words, with other requests whose level it changes. */
+/** Describes an audit policy edit, including the other requests whose level it changes. */
 function describeLevelEdit({ text, titles, alsoOpens }: EditedPolicy, uri: string): Allowance['edits'][number] {
   const otherRequests = alsoOpens.audit.map(({ request }) => formatRequest(request))
   const sideEffects =

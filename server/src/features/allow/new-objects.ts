@@ -1,4 +1,4 @@
-/** Where new objects are written. */
+/** Chooses where to write new objects. */
 
 import { type NewObject, type NewObjects, pickUnusedName } from '../../analyzers/candidate-edit.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
@@ -26,8 +26,8 @@ import { findEnclosingBlocks, findKeyInTemplate, insertAfterTemplateKey, isInRan
 type Value = { [key: string]: Json }
 
 /**
- * The places for new objects: after a neighbor in its file or template; or in a new file of a kustomization that takes
- * the neighbor in, or of its folder.
+ * Returns alternative edits that add new objects: after a related object (the neighbor) in its file or template, or in
+ * a new file. The new file goes into a kustomization that includes the neighbor, or else into the neighbor's folder.
  */
 export function findPlacesForObjects(
   { values, near }: NewObjects,
@@ -53,7 +53,7 @@ export function findPlacesForObjects(
     )
     return listed.length > 0 ? [file, ...listed] : []
   })
-  if (first.rendered) return [inTemplate(values, near, snapshot), ...inOverlays]
+  if (first.rendered) return [addObjectsToTemplate(values, near, snapshot), ...inOverlays]
   const beside = near
     .filter(({ rendered, path }) => !rendered && path.length === 0)
     .map(object => {
@@ -71,12 +71,16 @@ export function findPlacesForObjects(
 }
 
 /**
- * Adds new objects to a chart's template. They get the condition of a neighbor, if possible of the same API group: a
- * chart can have a switch for all roles.
+ * Adds new objects to a chart's template, inside the same conditional block as a neighbor. A neighbor with the same
+ * apiVersion is preferred, because a chart can have one toggle for all RBAC objects.
  */
-function inTemplate(values: readonly NewObject[], near: readonly KubernetesObject[], snapshot: Snapshot): FileEdit[] {
+function addObjectsToTemplate(
+  values: readonly NewObject[],
+  near: readonly KubernetesObject[],
+  snapshot: Snapshot,
+): FileEdit[] {
   const installed = installedChartOf(near[0] as KubernetesObject)
-  if (!installed || values.some(value => isForOneCustomer(value, near, installed))) return []
+  if (!installed || values.some(value => isInstallationSpecific(value, near, installed))) return []
   const ofChart = near.filter(object => installedChartOf(object) === installed)
   const similar = ofChart.filter(({ apiVersion }) => apiVersion === values[0]?.apiVersion)
   const keys = (similar.length > 0 ? similar : ofChart).map(neighbor => ({
@@ -97,10 +101,10 @@ function inTemplate(values: readonly NewObject[], near: readonly KubernetesObjec
 }
 
 /**
- * Whether new objects name a namespace that does not belong into a chart. A chart that no application of these files
- * installs is for many users. A namespace of one of them does not belong into it.
+ * Checks whether a new object would hard-code one installation's namespace in a shared chart. A chart counts as shared
+ * if no Application or HelmRelease in the repository installs it.
  */
-function isForOneCustomer(
+function isInstallationSpecific(
   { metadata }: NewObject,
   near: readonly KubernetesObject[],
   { release, inlineValues }: InstalledChart,
@@ -109,7 +113,7 @@ function isForOneCustomer(
   return inlineValues === undefined && 'namespace' in metadata && !known.includes(metadata.namespace)
 }
 
-/** Each has a "---" before it. */
+/** Prints objects in the style of an existing document, with a "---" line before each object. */
 const linesOf = (values: readonly Value[], { document, root }: KubernetesObject): string[] =>
   values.flatMap(value => [
     '---',
@@ -118,8 +122,8 @@ const linesOf = (values: readonly Value[], { document, root }: KubernetesObject)
       : printObject(value, detectStyleAround(document, root, '', []))),
   ])
 
-function newFile(values: readonly Value[], besides: string, like: KubernetesObject, { files }: Snapshot): FileEdit {
-  const folder = besides.slice(0, besides.lastIndexOf('/') + 1)
+function newFile(values: readonly Value[], siblingUri: string, like: KubernetesObject, { files }: Snapshot): FileEdit {
+  const folder = siblingUri.slice(0, siblingUri.lastIndexOf('/') + 1)
   const name = pickUnusedName([(values[0] as NewObject).metadata.name], fileName =>
     files.has(`${folder}${fileName}.yaml`),
   )
@@ -127,7 +131,7 @@ function newFile(values: readonly Value[], besides: string, like: KubernetesObje
   return { uri: `${folder}${name}.yaml`, span: { start: 0, end: 0 }, newText }
 }
 
-/** The kustomization adds it again. */
+/** Strips the kustomization's namePrefix from names, since kustomize will add it again. */
 const withoutPrefix = (value: Value, prefix: string): Json =>
   mapStrings(value, (text, keys) =>
     /^(?:metadata|roleRef),name$/.test(`${keys}`) && text.startsWith(prefix) ? text.slice(prefix.length) : text,
@@ -141,10 +145,10 @@ const withoutNamespace = (value: NewObject): Value => ({
 export const withoutUnknownValues = (value: NewObject): Value =>
   'namespace' in value.metadata && value.metadata.namespace === FILES_NAMESPACE ? withoutNamespace(value) : value
 
-/** The object in its file, which can be an item of a List. */
+/** Returns the object's node in its source file, which can be an item of a List. */
 const writtenRootOf = ({ document, path }: KubernetesObject): Node | undefined => nodeAt(document.root, path)
 
-/** If the neighbor gets its namespace when it is applied, so does the new object. */
+/** Omits a new object's namespace if the neighbor is in the same namespace and also omits it in its source. */
 function asWrittenNextTo(neighbor: KubernetesObject, value: NewObject): Value {
   const written = createReader(writtenRootOf(neighbor), []).struct('metadata')?.text('namespace') ?? ''
   const isSame = 'namespace' in value.metadata && value.metadata.namespace === readObjectName(neighbor).namespace
@@ -152,8 +156,8 @@ function asWrittenNextTo(neighbor: KubernetesObject, value: NewObject): Value {
 }
 
 /**
- * Rewrites the subjects of a new binding for a kustomization. kustomize only renames and moves a subject if it is
- * written like its account. So a new binding repeats that of its neighbor.
+ * Copies the source form of the neighbor's subject into a new binding for the same subject. kustomize only updates a
+ * subject's name and namespace if they match the ServiceAccount as written.
  */
 function withSubjectsAsWritten(value: Value, neighbor: KubernetesObject): Value {
   const subjectsIn = (root: Node | undefined) =>

@@ -1,4 +1,4 @@
-/** What is said next to the edits: what they assume, and what is left to do by hand. */
+/** Notes that accompany the edits: assumptions and remaining manual steps. */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { AllowOptions } from '../../api/allow.ts'
@@ -29,7 +29,10 @@ export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly strin
   ]
 }
 
-/** The role of such a binding would be the better place, as with a version of the API that was removed. */
+/**
+ * Returns advice about the requester's bindings that kube-apiserver rejects, for example because of a removed API
+ * version. Once such a binding is fixed, its role is the better place for the edit.
+ */
 function* nameRejectedBindings({ start, questions, options }: Search): Task<string[]> {
   const bindings = yield* mapTask(questions, function* (question) {
     const { listRejected } = yield* findAskedCluster(start, question, options)
@@ -42,7 +45,7 @@ function* nameRejectedBindings({ start, questions, options }: Search): Task<stri
   ]
 }
 
-/** Generators mark their output with this comment, as the go command prescribes. */
+/** Warns about edited files that have Go's standard "Code generated ... DO NOT EDIT" comment. */
 const warnOfGeneratedFiles = ({ texts, snapshot }: VerifiedEdit): string[] =>
   [...texts]
     .filter(([, text]) => /^\W*Code generated .*DO NOT EDIT/m.test(text))
@@ -56,8 +59,8 @@ function nameOtherCopies(otherCopies: readonly string[]): string[] {
 }
 
 /**
- * Advises to download a chart that is missing. Without the chart, neither its role nor its values are known, so the
- * edit can only be new objects.
+ * Suggests downloading the service account's chart if it is missing. Without the chart, its roles and values are
+ * unknown, so the edit can only add new objects.
  */
 function* adviseDownload({ candidateEdits }: VerifiedEdit, { start, questions, options }: Search): Task<string[]> {
   const accounts = candidateEdits.flatMap(({ edits }) =>
@@ -75,7 +78,10 @@ function* adviseDownload({ candidateEdits }: VerifiedEdit, { start, questions, o
     : []
 }
 
-/** What `explain` assumes for the requests, and which switches would change its answer. */
+/**
+ * Returns the notes that `explain` prints for the requests: its assumptions, and the toggles that would change its
+ * answer.
+ */
 export function* listAssumptions(
   requests: readonly Request[],
   snapshot: Snapshot,
@@ -85,7 +91,7 @@ export function* listAssumptions(
     answerRequest(request, snapshot, { ...options, auditPolicies: [] }),
   )
   const described = yield* mapTask(answers.flat(), answer => answer.about())
-  // These say why a connection can still fail, such as a source without DNS.
+  // These notes explain why an allowed connection can still fail, for example because the source cannot reach DNS.
   const notes = answers
     .flat()
     .flatMap(answer =>

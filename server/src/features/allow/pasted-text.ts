@@ -1,4 +1,7 @@
-/** Pasted text is data. A visitor of a web site can write lines into its log, and someone may pipe that log into `allow`. */
+/**
+ * Treats pasted text as untrusted. A website visitor can inject lines into a log, and someone may pipe that log into
+ * `allow`.
+ */
 
 import type { PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
@@ -18,7 +21,10 @@ export function createOriginFinder(requests: readonly Request[], isLog: boolean)
 
 const isPasted = (request: Request): boolean => 'isPasted' in request && request.isPasted === true
 
-/** Why no edit is made for a request, as a sentence without its period. */
+/**
+ * Returns the reason why it is unsafe to generate an edit for a request, without a final period. Returns undefined if
+ * it is safe.
+ */
 export function explainRefusal(request: Request, origin: RequestOrigin): string | undefined {
   if (stringsIn(request).some(text => TEMPLATE_CODE.test(text))) return 'One of its names would be template code'
   if (origin === 'typed' || !('verb' in request)) return undefined
@@ -29,7 +35,7 @@ export function explainRefusal(request: Request, origin: RequestOrigin): string 
   return undefined
 }
 
-/** The start of an action or comment of Go or Jinja, or of a variable of Flux, a shell or kustomize. */
+/** Matches the start of a Go template or Jinja action or comment, or of a Flux, shell or kustomize variable. */
 const TEMPLATE_CODE = /\{[{%#]|\$[{(]/
 
 function stringsIn(value: unknown): string[] {
@@ -44,7 +50,10 @@ function asksForWildcard(request: Request): boolean {
   return stringsIn([verb, fallbackVerb, apiGroup, resource, subresource, path, rules]).some(text => text.includes('*'))
 }
 
-/** An edit of a role also reaches the subjects of the roles that aggregate it. */
+/**
+ * Checks whether a permission change affects anonymous users or a catch-all group. This can happen indirectly, because
+ * editing a role also affects the subjects of the roles that aggregate it.
+ */
 export const isForEveryone = ({ subject }: PermissionChange): boolean => EVERYONE.has(`${subject.kind} ${subject.name}`)
 
 const EVERYONE: ReadonlySet<string> = new Set([

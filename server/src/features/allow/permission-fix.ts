@@ -1,4 +1,7 @@
-/** The fix for a missing permission is the best edit of `allow`. Unlike other fixes, it can be in another file than its problem. */
+/**
+ * Offers the best `allow` edit as the fix for a missing permission. Unlike other fixes, it can edit a file other than
+ * the one with the problem.
+ */
 
 import type { AllowOptions } from '../../api/allow.ts'
 import type { Fix, Problem } from '../../api/problem.ts'
@@ -12,7 +15,10 @@ import { allowRequests } from './allow.ts'
 
 export const PERMISSION_FIX_TITLE = 'Grant the missing permissions'
 
-/** Adds the fix to the problems that have `missingRequests`. Its edits are searched on first use, which can take seconds. */
+/**
+ * Adds the fix to the problems that have `missingRequests`. Its edits are computed lazily, because the search can take
+ * seconds.
+ */
 export function withPermissionFixes(
   problems: readonly Problem[],
   snapshot: Snapshot,
@@ -35,7 +41,10 @@ export function withPermissionFixes(
   })
 }
 
-/** A fix cannot create a file, so the result is empty if every edit needs a new file. */
+/**
+ * Returns the best `allow` edit that only changes existing files, because a fix cannot create a file. Returns [] if
+ * there is no such edit.
+ */
 function searchEdits(requests: readonly ApiRequest[], snapshot: Snapshot, options: AllowOptions): Fix['edits'] {
   const { edits } = runSync(allowRequests(requests, snapshot, options))
   const best = edits.find(({ objects, files }) => !objects && files.every(({ uri }) => snapshot.files.has(uri)))
@@ -45,7 +54,7 @@ function searchEdits(requests: readonly ApiRequest[], snapshot: Snapshot, option
   })
 }
 
-/** Replaces the part between the common start and the common end of the old and the new text. */
+/** Converts a file's new text to a single edit by trimming the prefix and suffix that it shares with the old text. */
 function toSingleEdit(file: SourceFile, newText: string): Fix['edits'][number] {
   const oldText = file.text()
   const shorter = Math.min(oldText.length, newText.length)

@@ -1,4 +1,4 @@
-/** The ways to remove a denial, each as the files that it would leave. */
+/** Applies the candidate edits for a denial to in-memory copies of the files. */
 
 import type { CandidateEdit, Denial } from '../../analyzers/candidate-edit.ts'
 import type { Request } from '../../api/request.ts'
@@ -15,10 +15,10 @@ import { withoutUnknownValues } from './new-objects.ts'
 import { type AskedCluster, findQuestionAnalyzer, type Question } from './question.ts'
 import { proposeValues, type ValuesCandidateEdit } from './values.ts'
 
-/** What an edit does, in the order in which a maintainer would consider it. See `compareEdits`. */
+/** The kinds of edit, in the order in which a maintainer would consider them. See `compareEdits`. */
 export const PREFERENCES = [
   'correction',
-  'switch',
+  'toggle',
   'list',
   'object at fault',
   'list for users',
@@ -28,23 +28,28 @@ export const PREFERENCES = [
 
 export type Preference = (typeof PREFERENCES)[number]
 
-/** The files after some candidate edits. Nothing has shown yet that they allow anything. */
+/** The state of the files after one or more candidate edits. It is not yet verified to allow the requests. */
 export interface ProposedEdit {
   snapshot: Snapshot
   /** The new text of each edited file. */
   texts: ReadonlyMap<string, string>
-  /** The documents that have no place in the files, and count as applied. */
+  /**
+   * New YAML documents that fit into no file. They are printed for the user, and verification treats them as applied.
+   */
   printed: readonly string[]
   candidateEdits: readonly CandidateEdit[]
   /** The users or sources of the requests that the candidate edits are for. */
   senders: readonly string[]
-  /** That of the last candidate edit. */
+  /** The preference of the last candidate edit. */
   preference: Preference
-  /** How many candidate edits put one installation's caller into a chart, or change one overlay for a fault in the base. */
+  /**
+   * The number of candidate edits that hard-code an installation-specific peer in a chart, or change only one overlay
+   * for a denial in the base.
+   */
   misfits: number
   /** How many candidate edits are written in a base, where an overlay would be better. */
   inBases: number
-  /** About how many it adds. */
+  /** The approximate number of added lines. */
   lines: number
 }
 
@@ -59,11 +64,11 @@ export interface DenialContext {
 export interface Proposal {
   candidateEdit: CandidateEdit
   preference: Preference
-  /** The best place comes first. Each edit is only made when it is needed. */
+  /** Lazily yields one edit per placement, best first. */
   edits(): Iterable<ProposedEdit>
 }
 
-/** The candidate edits as changes of objects, the preferred one first. They are made on top of the `earlier` edit. */
+/** Returns proposals that edit or add objects directly, most preferred first. They build on the `earlier` edit. */
 export function proposeObjectEdits(context: DenialContext, earlier: ProposedEdit, isExact: boolean): Proposal[] {
   const { denial, cluster } = context
   const candidateEdits = listCandidateEdits(denial, isExact).filter(
@@ -87,7 +92,9 @@ export function proposeObjectEdits(context: DenialContext, earlier: ProposedEdit
   return proposals.sort(comparePreferences)
 }
 
-/** The candidate edits that the values of a chart can express, and its switches. */
+/**
+ * Returns proposals that edit a chart's values, either by expressing a candidate edit there or by flipping a toggle.
+ */
 export function* proposeValuesEdits(
   { denial, question }: DenialContext,
   earlier: ProposedEdit,
@@ -108,7 +115,10 @@ export function* proposeValuesEdits(
 export const comparePreferences = (a: { preference: Preference }, b: { preference: Preference }): number =>
   PREFERENCES.indexOf(a.preference) - PREFERENCES.indexOf(b.preference)
 
-/** An exact edit only adds, and opens nothing else. */
+/**
+ * Returns a denial's candidate edits. Exact mode omits corrections and conventional edits, because an exact edit must
+ * only add the requested access.
+ */
 const listCandidateEdits = ({ candidateEdits }: Denial, isExact: boolean): CandidateEdit[] =>
   candidateEdits.filter(({ isUsual, correction }) => !(isExact && (isUsual || correction)))
 
@@ -121,9 +131,9 @@ function preferenceOfCandidateEdit(candidateEdit: CandidateEdit): Preference {
 }
 
 function preferenceOfValues({ ofObject, isDefault, installed }: ValuesCandidateEdit, denial: Denial): Preference {
-  if (!ofObject) return 'switch'
+  if (!ofObject) return 'toggle'
   if (!ofObject.isUsual && denial.candidateEdits.some(({ isUsual }) => isUsual)) return 'unusual'
-  // The authors of a chart leave its lists of further rules to their users.
+  // Chart authors reserve lists of extra rules for the chart's users.
   return isDefault && isInternalToChart(denial, installed) ? 'list for users' : 'list'
 }
 
@@ -157,15 +167,17 @@ function withFileEdits(edit: ProposedEdit, { edits, isInBase }: Placement): Prop
     snapshot: snapshot.withFiles(files),
     texts: new Map([...edit.texts, ...texts]),
     inBases: edit.inBases + Number(isInBase),
-    lines: edit.lines + edits.reduce((sum, { newText }) => sum + linesIn(newText), 0),
+    lines: edit.lines + edits.reduce((sum, { newText }) => sum + countLines(newText), 0),
   }
 }
 
 function withPrintedObjects(edit: ProposedEdit, candidateEdit: CandidateEdit): ProposedEdit {
   const values = candidateEdit.edits.flatMap(objectEdit => ('values' in objectEdit ? objectEdit.values : []))
   const printed = values.map(value => printDocument(createPrintableDocument(withoutUnknownValues(value)), {}))
-  return { ...edit, printed: [...edit.printed, ...printed], lines: edit.lines + linesIn(printed.join('')) }
+  return { ...edit, printed: [...edit.printed, ...printed], lines: edit.lines + countLines(printed.join('')) }
 }
 
-/** Without separators of documents, so that a new file and a new document have the same length. */
-const linesIn = (text: string): number => text.match(/^(?!---).*\S/gm)?.length ?? 0
+/**
+ * Counts non-empty lines. Document separators are skipped, so that a new file and an appended document rank equally.
+ */
+const countLines = (text: string): number => text.match(/^(?!---).*\S/gm)?.length ?? 0

@@ -1,4 +1,4 @@
-/** The cluster in which requests are allowed. If targets are alternatives, an edit is for one of them. */
+/** Selects the cluster to edit. If several targets are alternatives, an edit applies to only one of them. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { type Denial, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
@@ -13,7 +13,7 @@ import { isOlderVersion, parseVersionedPath } from '../../base/versioned-path.ts
 import type { KubernetesObject } from '../../objects/object.ts'
 import { findSourcePaths } from '../../workspace/answers/alternatives.ts'
 import { prepareQuery, selectClusters } from '../../workspace/answers/ask.ts'
-import type { SnapshotQuery } from '../../workspace/answers/context.ts'
+import type { QueryContext, SnapshotQuery } from '../../workspace/answers/context.ts'
 import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
 import { findDisabledParts, type Toggle } from '../../workspace/answers/toggles.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
@@ -24,31 +24,37 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import type { Target } from '../../workspace/target.ts'
 import { type ChosenCluster, joinTargets } from '../../workspace/target-selection/chosen-cluster.ts'
-import { joinGroup } from '../../workspace/target-selection/clusters.ts'
+import { joinGroup, type TargetSelection } from '../../workspace/target-selection/clusters.ts'
 import { listPolicyKinds } from '../../workspace/target-selection/contents.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import { bindsAccount, hasParticipant, mayHaveParticipant } from '../../workspace/target-selection/query.ts'
 import { findAnsweringAnalyzers } from '../query/answers.ts'
 
-/** Requests about the same subjects in the same namespaces. They are asked in the same cluster. */
+/** A group of requests with the same participants and namespaces, which are evaluated in the same cluster. */
 export interface Question {
   requests: readonly [Request, ...Request[]]
-  /** Absent if nothing denies them. */
+  /** The denying cluster to edit. Absent if no cluster denies the requests. */
   copy?: Copy | undefined
 }
 
-/** One of the clusters that deny a question. Each edit makes new targets, so it is known by their paths. */
+/**
+ * One of the alternative clusters that deny a question. It is identified by its target paths, because every edit
+ * rebuilds the targets.
+ */
 export interface Copy {
-  /** That of the target with the object at fault. */
+  /** The name of the target that contains the denying role, binding or policy. */
   name: string
   paths: ReadonlySet<string>
-  /** A binding in it names the account. */
+  /** True if a binding in the cluster has the service account as a subject. */
   bindsAccount: boolean
-  /** It was left out, and only counts because the chosen clusters allow what was denied. */
+  /**
+   * True if target selection omitted this cluster, and it is only used because the selected clusters allow a request
+   * that is known to have been denied.
+   */
   isFallback?: boolean
-  /** It has a role, binding or policy that can be repaired, and does not need new objects. */
+  /** True if an existing role, binding or policy can be edited, so that no new objects are needed. */
   hasObjectAtFault: boolean
-  /** What has to be enabled before anything denies: "networkPolicy.enabled=true". */
+  /** The toggle that must be enabled for the denial to occur, such as "networkPolicy.enabled=true". */
   toggleTitle?: string
 }
 
@@ -63,25 +69,29 @@ export function groupIntoQuestions(requests: readonly Request[]): Question[] {
 export const findQuestionAnalyzer = ({ requests }: Question): Analyzer =>
   analyzerById(findAnsweringAnalyzers(requests[0]).at(-1) ?? 'rbac')
 
+/** The cluster in which a question is evaluated, with the information needed to place edits in it. */
 export interface AskedCluster {
   candidate: ChosenCluster
-  /** The one that objects without a namespace are applied to. */
+  /** The namespace for objects that do not specify a namespace. */
   namespace: string
-  /** The targets that the user has named. */
+  /** The targets that the user selected explicitly. */
   selected: readonly Target[]
-  /** False if the files have nothing about the requests, or lack their account. New objects are then only printed. */
+  /**
+   * False if the files have no objects relevant to the requests, or lack their service account. New objects are then
+   * only printed.
+   */
   hasPlace: boolean
-  /** Other clusters have the same account or ends. */
+  /** True if other clusters have the same service account or connection endpoints. */
   hasAlternatives: boolean
-  /** Whether there are such clusters, and all of them deny the question too. */
+  /** Checks whether there are alternative clusters and all of them deny the question. */
   areAllAlternativesDenied(): boolean
-  /** What denies the first request of the question that is denied. */
+  /** Returns the denial for the question's first denied request. */
   findDenial(): Denial | undefined
   /** The policies, roles and bindings that kube-apiserver rejects. */
   listRejected(): readonly KubernetesObject[]
 }
 
-/** A question as `explain` asks it, but the answer of a cluster is its denial. */
+/** Builds the same query as `explain`, except that each cluster returns its denial instead of a verdict. */
 function createDenialQuery(question: Question, options: ExplainOptions): SnapshotQuery<Denial | undefined> {
   const [request] = question.requests
   return {
@@ -117,51 +127,72 @@ const askForDenial = (
     question.requests,
   )
 
-/** Chooses the clusters of a question. `toAsked` adds what an edit needs to know about one, in its most likely namespace. */
-function* prepareQuestion(snapshot: Snapshot, question: Question, options: ExplainOptions) {
-  const query = createDenialQuery(question, options)
-  const { selection, context } = yield* prepareQuery(snapshot, query, options)
-  const toAsked = (
-    candidate: ChosenCluster,
-    namespace = context.namespacesFor(candidate)[0] as string,
-  ): AskedCluster => ({
+/** A question, with the result of its target selection. */
+interface PreparedQuestion {
+  snapshot: Snapshot
+  question: Question
+  options: ExplainOptions
+  selection: TargetSelection
+  context: QueryContext<Denial | undefined>
+}
+
+/** Runs target selection for a question, as `explain` does. */
+function* prepareQuestion(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<PreparedQuestion> {
+  const { selection, context } = yield* prepareQuery(snapshot, createDenialQuery(question, options), options)
+  return { snapshot, question, options, selection, context }
+}
+
+/**
+ * Binds a question to one cluster, so that the search for edits can evaluate it there. Objects without a namespace are
+ * placed in `namespace`, which defaults to the most likely one.
+ */
+function toAskedCluster(
+  prepared: PreparedQuestion,
+  candidate: ChosenCluster,
+  namespace = prepared.context.namespacesFor(candidate)[0] as string,
+): AskedCluster {
+  const { snapshot, question, options, selection, context } = prepared
+  const hasAlternatives = selection.clusters.length > 1
+  const isDeniedIn = (cluster: ChosenCluster) => toAskedCluster(prepared, cluster).findDenial() !== undefined
+  const accounts = listParticipants(question.requests[0]).filter(({ type }) => type === 'account')
+  return {
     candidate,
     namespace,
     selected: selection.selected,
-    hasAlternatives: selection.clusters.length > 1,
-    areAllAlternativesDenied: () =>
-      selection.clusters.length > 1 && selection.clusters.every(cluster => toAsked(cluster).findDenial()),
-    hasPlace:
-      !selection.isEmpty &&
-      query.participants.every(participant => participant.type !== 'account' || isAccountOf(candidate, participant)),
+    hasAlternatives,
+    areAllAlternativesDenied: () => hasAlternatives && selection.clusters.every(isDeniedIn),
+    hasPlace: !selection.isEmpty && accounts.every(account => isAccountOf(candidate, account)),
     findDenial: () =>
       askForDenial(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options, snapshot),
     listRejected: () => context.admittedIn(candidate).rejected,
-  })
-  return { selection, context, toAsked }
+  }
 }
 
-/** Every namespace has the account "default". */
+/** Checks whether the cluster has or may have a service account. Every namespace has the account "default". */
 const isAccountOf = ({ targets }: ChosenCluster, account: Participant): boolean =>
   account.name === 'default' ||
   targets.some(target => hasParticipant(target, account) || mayHaveParticipant(target, account))
 
-/** The cluster of the question's copy. `printed` are further documents that count as applied. */
+/**
+ * Finds the cluster that best matches the question's copy in a possibly edited snapshot. The `printed` documents are
+ * added as if they were applied.
+ */
 export function* findAskedCluster(
   { snapshot, printed }: { snapshot: Snapshot; printed: readonly string[] },
   question: Question,
   options: ExplainOptions,
 ): Task<AskedCluster> {
   const { copy } = question
-  const { selection, toAsked } = yield* prepareQuestion(snapshot, question, options)
+  const prepared = yield* prepareQuestion(snapshot, question, options)
+  const { selection } = prepared
   const clusters = copy?.isFallback ? [...(yield* selection.fallbacks()), ...selection.clusters] : selection.clusters
   const overlap = ({ targets }: ChosenCluster) => targets.filter(({ path }) => copy?.paths.has(path)).length
   const chosen = clusters.reduce((best, next) => (overlap(next) > overlap(best) ? next : best))
   const toggles = copy?.toggleTitle === undefined ? [] : yield* togglesIn(chosen, question, snapshot)
   const { targets, parts } = toggles.find(({ title }) => title === copy?.toggleTitle)?.cluster ?? chosen
   const applied = printed.length > 0 ? [targetOfDocuments(printed)] : []
-  const { namespace, hasPlace } = toAsked(chosen)
-  return { ...toAsked(joinTargets(snapshot, [...targets, ...applied], parts), namespace), hasPlace }
+  const { namespace, hasPlace } = toAskedCluster(prepared, chosen)
+  return { ...toAskedCluster(prepared, joinTargets(snapshot, [...targets, ...applied], parts), namespace), hasPlace }
 }
 
 function targetOfDocuments(documents: readonly string[]): Target {
@@ -173,27 +204,32 @@ function* togglesIn(cluster: ChosenCluster, question: Question, snapshot: Snapsh
   return (yield* findDisabledParts(snapshot, cluster, listPolicyKinds(findQuestionAnalyzer(question).id))).toggles
 }
 
-/** The clusters that deny a question, the most likely one first. */
+/** Finds the clusters that deny a question, most likely first. */
 export function* findDenyingCopies(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<Copy[]> {
-  const { selection, context, toAsked } = yield* prepareQuestion(snapshot, question, options)
+  const prepared = yield* prepareQuestion(snapshot, question, options)
+  const { selection, context } = prepared
   const denying = yield* flatMapTask(yield* selectClusters(context, selection), cluster => {
     const isFallback = !selection.clusters.includes(cluster)
-    return toDenyingCopy(toAsked(cluster), snapshot, question).map(copy => ({ ...copy, isFallback }))
+    return toDenyingCopy(toAskedCluster(prepared, cluster), snapshot, question).map(copy => ({ ...copy, isFallback }))
   })
   if (denying.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy') return rankCopies(denying)
 
-  // Whoever asks for an edit was denied, so a policy that the files disable is on in their cluster.
+  // A user who asks for an edit has seen a denial, so assume that a policy that is disabled in the files is enabled in
+  // the real cluster.
   const enabled = yield* mapTask(selection.clusters, function* (chosen) {
-    const { namespace } = toAsked(chosen)
+    const { namespace } = toAskedCluster(prepared, chosen)
     const copies = (yield* togglesIn(chosen, question, snapshot)).flatMap(({ title, cluster }) =>
-      toDenyingCopy(toAsked(cluster, namespace), snapshot, question).map(copy => ({ ...copy, toggleTitle: title })),
+      toDenyingCopy(toAskedCluster(prepared, cluster, namespace), snapshot, question).map(copy => ({
+        ...copy,
+        toggleTitle: title,
+      })),
     )
     return copies.slice(0, 1)
   })
   return rankCopies(enabled.flat())
 }
 
-/** Returns none if the cluster allows the question. */
+/** Describes a denying cluster as a `Copy`. Returns [] if the cluster allows the requests. */
 function toDenyingCopy({ candidate, findDenial }: AskedCluster, { nameOf }: Snapshot, question: Question): Copy[] {
   const denial = findDenial()
   if (!denial) return []
@@ -211,8 +247,8 @@ function toDenyingCopy({ candidate, findDenial }: AskedCluster, { nameOf }: Snap
 }
 
 /**
- * Sorts the copies of a target, the most likely one first. Past releases, examples and tests usually lie deeper
- * than what they are copies of. Of numbered copies, the highest comes first.
+ * Sorts copies so that the one the user most likely means comes first. Old releases, examples and tests are usually
+ * nested deeper than the original. Among numbered copies, the highest number wins.
  */
 function rankCopies(copies: readonly Copy[]): Copy[] {
   const depthOf = ({ name }: Copy) => name.split('/').length
@@ -236,13 +272,17 @@ function rankCopies(copies: readonly Copy[]): Copy[] {
   )
 }
 
-/** The names of the targets that deny a question although they are not its copy: alternatives, and what has lost to them. */
+/**
+ * Returns the names of the targets that still deny a question in an edited snapshot. Checks the selected clusters and
+ * the copies that target selection omitted.
+ */
 export function* findOtherDenyingTargets(
   snapshot: Snapshot,
   question: Question,
   options: ExplainOptions,
 ): Task<string[]> {
-  const { selection, toAsked } = yield* prepareQuestion(snapshot, question, options)
+  const prepared = yield* prepareQuestion(snapshot, question, options)
+  const { selection } = prepared
   const copies = selection.clusters
     .slice(0, 1)
     .flatMap(selection.leftOut)
@@ -250,6 +290,6 @@ export function* findOtherDenyingTargets(
   const groups = selection.selected.length > 0 ? [] : yield* mapTask(copies, ({ group }) => group())
   const clusters = [...selection.clusters, ...groups.map(group => joinGroup(snapshot, group))]
   return yield* flatMapTask(clusters, cluster =>
-    toDenyingCopy(toAsked(cluster), snapshot, question).map(({ name }) => name),
+    toDenyingCopy(toAskedCluster(prepared, cluster), snapshot, question).map(({ name }) => name),
   )
 }

@@ -8,27 +8,30 @@ import { findUnstatedEffects, type VerifiedEdit } from './verified-edit.ts'
 
 /** The criteria that order edits, the most important first. For each, the lower number wins. docs/allow.md has the same list. */
 const CRITERIA: readonly ((edit: VerifiedEdit) => number)[] = [
-  // 1. It corrects a mistake.
+  // 1. The edit corrects a mistake.
   ({ preference }) => Number(preference !== 'correction'),
-  // 2. It fits the repository, and `check` has nothing new to say.
+  // 2. It fits the repository and introduces no `check` warning.
   ({ misfits, hasNewWarning }) => misfits + Number(hasNewWarning),
   // 3. It is the kind of edit that a maintainer would write.
   ({ preference }) => PREFERENCES.indexOf(preference),
-  // 4. It opens less. For the object at fault, only the effects that its title does not state count.
+  // 4. It has fewer side effects. For an edit of the denying object, only effects that its title does not state count.
   edit => countOpenings(edit.preference === 'object at fault' ? findUnstatedEffects(edit) : edit.alsoOpens),
   // 5. It is written into a file, and not only printed.
   ({ printed }) => printed.length,
-  // 6. It changes the overlay that was asked about, and not its base.
+  // 6. It changes the queried overlay rather than its base.
   ({ inBases }) => inBases,
-  // 7. It is shorter. The analyzer has already ordered the edits of an object at fault.
+  // 7. It is shorter. Edits of the denying object keep the analyzer's order.
   ({ preference, lines }) => (preference === 'object at fault' ? 0 : lines),
 ]
 
-/** Orders two edits, the one that a maintainer would merge first. */
+/** Compares two edits. The edit that a maintainer would rather merge sorts first. */
 export const compareEdits = (a: VerifiedEdit, b: VerifiedEdit): number =>
   CRITERIA.map(criterion => criterion(a) - criterion(b)).find(difference => difference !== 0) ?? 0
 
-/** How much an edit opens apart from the requests. The same effect in several overlays counts once, and a danger twice. */
+/**
+ * Counts the permissions and connections that an edit opens beyond the requests. The same effect in several overlays
+ * counts once, and a dangerous effect counts twice.
+ */
 export function countOpenings({ permissions, connections }: Diff): number {
   const effects = distinctBy(
     [...permissions, ...connections.filter(({ after }) => after.length > 0)],
@@ -38,8 +41,8 @@ export function countOpenings({ permissions, connections }: Diff): number {
 }
 
 /**
- * Whether an edit of values opens something that the edit of an object does not. Further verbs on the same resource do not
- * count: the author of a switch knows which belong together.
+ * Checks whether a values edit grants more than a direct edit of the object. Extra verbs on a requested resource are
+ * ignored, because the author of a toggle knows which verbs belong together.
  */
 export function opensMoreThan(values: VerifiedEdit, ofObject: VerifiedEdit, requests: readonly Request[]): boolean {
   const { permissions, connections } = values.alsoOpens
@@ -52,7 +55,7 @@ export function opensMoreThan(values: VerifiedEdit, ofObject: VerifiedEdit, requ
   )
 }
 
-/** Whose permission it is, where, and on what: "ServiceAccount shop/web shop pods". */
+/** Returns one key per resource, made of subject, namespace and resource: "ServiceAccount shop/web shop pods". */
 const listPermissionKeys = ({ subject, namespace, rule }: PermissionChange): string[] =>
   (rule.resources ?? rule.nonResourceURLs ?? ['']).map(
     resource => `${subject.kind} ${subject.namespace}/${subject.name} ${namespace} ${withoutSubresource(resource)}`,
@@ -72,7 +75,10 @@ function isOnRequestedResources({ subject, namespace, rule }: PermissionChange, 
   return rule.resources?.every(isRequested) ?? false
 }
 
-/** A switch that grants everything, such as one that binds cluster-admin, allows any request without being meant for it. */
+/**
+ * Checks whether an edit grants all resources or opens a dangerous connection. For example, a toggle that binds
+ * cluster-admin allows any request, but is not the intended fix.
+ */
 export const isSweeping = ({ alsoOpens }: VerifiedEdit): boolean =>
   alsoOpens.permissions.some(({ rule }) => rule.resources?.includes('*')) ||
   alsoOpens.connections.some(({ danger }) => danger !== undefined)

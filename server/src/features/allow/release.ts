@@ -1,4 +1,4 @@
-/** Keeps the name and the namespace of one release out of a template. */
+/** Avoids hard-coding a release's name and namespace in a Helm template. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -15,26 +15,27 @@ import { type FileEdit, mapScalars, mapStrings } from './file-edit.ts'
 import { findEnclosingBlocks, findKeyInTemplate, type TemplateKey } from './template.ts'
 
 /**
- * Lets new objects contain template actions such as the release name. Template parts are not YAML. So `hide` puts a
- * word in their place, and `reveal` replaces it in the printed text.
+ * Lets new YAML contain template expressions such as {{ .Release.Name }}, which the YAML printer cannot print. `hide`
+ * replaces release-specific values with placeholders, and `reveal` replaces the placeholders in the printed text with
+ * the expressions.
  */
 export function createReleaseNameMask(neighbors: readonly KubernetesObject[], at: TemplateKey, snapshot: Snapshot) {
   const installed = installedChartOf(neighbors[0] as KubernetesObject) as InstalledChart
   const parts: string[] = []
-  const wordFor = (part: string) => `template-part-${parts.push(part) - 1}`
+  const createPlaceholder = (part: string) => `template-part-${parts.push(part) - 1}`
   const toWord = (text: string, keys: Path): string => {
     const copied = hasRootScope(at)
-      ? neighbors.map(neighbor => writtenFor(text, keys, neighbor, snapshot)).find(Boolean)
+      ? neighbors.map(neighbor => findNeighborExpression(text, keys, neighbor, snapshot)).find(Boolean)
       : undefined
-    const part = copied ?? withRelease(text, String(keys.at(-1)), installed, hasRootScope(at) ? '' : '$')
-    if (part !== text) return wordFor(part)
-    // A name that looks like one of these words must not be taken for it.
-    return text.includes('template-part-') ? wordFor(JSON.stringify(text)) : text
+    const part = copied ?? withReleaseExpressions(text, String(keys.at(-1)), installed, hasRootScope(at) ? '' : '$')
+    if (part !== text) return createPlaceholder(part)
+    // Escape a name that happens to look like a placeholder.
+    return text.includes('template-part-') ? createPlaceholder(JSON.stringify(text)) : text
   }
   const hideScalar = (scalar: Json, keys: Path): Json => {
     const isIngressPort = keys.includes('ingress') && keys.at(-1) === 'port'
     const expression = isIngressPort && hasRootScope(at) ? findPortExpression(scalar, neighbors, snapshot) : undefined
-    if (expression) return wordFor(expression)
+    if (expression) return createPlaceholder(expression)
     return typeof scalar === 'string' ? toWord(scalar, keys) : scalar
   }
   return {
@@ -48,15 +49,26 @@ export function createReleaseNameMask(neighbors: readonly KubernetesObject[], at
 
 const hasRootScope = (key: TemplateKey): boolean => findEnclosingBlocks(key).every(block => block.startsWith('if'))
 
-/** What a neighbor's template writes for the same namespace or account, unless that needs a variable or a block. */
-function writtenFor(text: string, keys: Path, neighbor: KubernetesObject, snapshot: Snapshot): string | undefined {
+/**
+ * Returns the expression that a neighbor's template uses for the same namespace or service account name, unless it
+ * depends on a variable or a block.
+ */
+function findNeighborExpression(
+  text: string,
+  keys: Path,
+  neighbor: KubernetesObject,
+  snapshot: Snapshot,
+): string | undefined {
   const isAccount = keys[0] === 'subjects' && neighbor.kind === 'ServiceAccount'
   const path = isAccount ? ['metadata', ...keys.slice(1)] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
   const node = /^subjects,name|,namespace$/.test(`${keys}`) ? nodeAt(neighbor.root, path) : undefined
   return node?.type === 'scalar' && node.value === text ? readExpression(neighbor, path, snapshot) : undefined
 }
 
-/** The template code that prints a value; undefined if it is literal, or if it needs a variable or a block. */
+/**
+ * Returns the template expression that renders a value, or undefined if the value is literal or depends on a variable
+ * or a block.
+ */
 function readExpression(built: KubernetesObject, path: Path, snapshot: Snapshot): string | undefined {
   const key = findKeyInTemplate(built, path, snapshot)
   const written = key?.text.slice(key.text.indexOf(':', key.offset) + 1, lineEnd(key.text, key.offset)).trim() ?? ''
@@ -65,7 +77,7 @@ function readExpression(built: KubernetesObject, path: Path, snapshot: Snapshot)
     : undefined
 }
 
-/** The expression with which the ingress rules or the containers of the same pods write a port. */
+/** Finds the template expression that the neighbors' ingress rules or containers use for a port. */
 function findPortExpression(
   port: Json,
   neighbors: readonly KubernetesObject[],
@@ -78,17 +90,24 @@ function findPortExpression(
         .flatMap(({ path }) => readExpression(neighbor, [...neighbor.path, ...path, key], snapshot) ?? []),
     ),
   )
-  // The rest of a line with a flow mapping is more than the expression.
+  // Accept only a single expression. In a flow mapping, the rest of the line contains other text as well.
   return expressions.find(expression => /^["']?\{\{[^{}]*\}\}["']?$/.test(expression))
 }
 
-/** A release often has the name of its chart. What a release with a longer name prints tells which of them is meant. */
+/**
+ * Renders the chart with "0" appended to the release name, and returns the normalized lines. A release is often named
+ * after its chart, and this reveals which occurrences of the name come from the release.
+ */
 const linesOfOtherRelease = memoizeByObject((installed: InstalledChart) => {
   const lines = renderForReleaseName(installed, `${installed.release.name}0`).split('\n')
   return new Set(lines.map(line => line.replace(/^[ -]+|["'\r]/g, '')))
 })
 
-function withRelease(text: string, key: string, installed: InstalledChart, root: string): string {
+/**
+ * Replaces the release's name or namespace in a value with a template expression: "shop-web" becomes "{{ .Release.Name
+ * }}-web". `root` is "$" inside blocks that rebind the dot, and "" elsewhere.
+ */
+function withReleaseExpressions(text: string, key: string, installed: InstalledChart, root: string): string {
   const { name, namespace } = installed.release
   if (text === namespace && /(?:^|\.pod\.)namespace$|\/metadata\.name$/.test(key))
     return `{{ ${root}.Release.Namespace }}`
@@ -100,10 +119,13 @@ function withRelease(text: string, key: string, installed: InstalledChart, root:
   return isNewName || lines.has(`${key}: ${withName(`${name}0`)}`) ? withName(`{{ ${root}.Release.Name }}`) : text
 }
 
-/** Whether items have the name or namespace of a release. Values cannot refer to the release, so they would only work for this one. */
+/**
+ * Checks whether list items contain the release's name or namespace. Values cannot refer to .Release, so such items
+ * would only work for this release.
+ */
 export function namesRelease(items: readonly Json[], installed: InstalledChart): boolean {
   const withExpressions = mapStrings([...items], (text, keys) =>
-    text === 'default' ? text : withRelease(text, String(keys.at(-1)), installed, ''),
+    text === 'default' ? text : withReleaseExpressions(text, String(keys.at(-1)), installed, ''),
   )
   return JSON.stringify(withExpressions) !== JSON.stringify(items)
 }
@@ -113,5 +135,5 @@ export const withoutReleaseLabels = (item: Json, installed: InstalledChart): Jso
   mapStrings(item, (text, keys) => {
     const key = String(keys.at(-1))
     const isPodLabel = keys.at(-3) === 'podSelector' && keys.at(-2) === 'matchLabels'
-    return isPodLabel && withRelease(text, key, installed, '') !== text ? undefined : text
+    return isPodLabel && withReleaseExpressions(text, key, installed, '') !== text ? undefined : text
   })

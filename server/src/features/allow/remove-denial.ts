@@ -1,4 +1,7 @@
-/** Verifies the proposed edits for one denial. Each verification compares whole targets, so hopeless ones are skipped. */
+/**
+ * Verifies the proposed edits for one denial. Verification diffs whole targets and is expensive, so proposals that
+ * cannot win are skipped.
+ */
 
 import type { Task } from '../../base/task.ts'
 import {
@@ -13,17 +16,20 @@ import { compareEdits, countOpenings, isSweeping, opensMoreThan } from './rank.t
 import type { ValuesCandidateEdit } from './values.ts'
 import { findUnstatedEffects, type Search, type VerifiedEdit, verifyEdit } from './verified-edit.ts'
 
-/** The best edit for each title of a candidate edit. */
+/** The best verified edit per candidate edit title. */
 type EditsByTitle = Map<string, VerifiedEdit>
 
 interface Removal {
   context: DenialContext
-  /** The edit for the denials before this one. */
+  /** The accumulated edit for the previous denials. */
   earlier: VerifiedEdit
   search: Search
 }
 
-/** The edits without the denial, the best first. After an earlier edit, only the best one is needed. */
+/**
+ * Returns the verified edits that remove a denial, best first. For denials after the first, only the best edit is
+ * needed, so the search stops early.
+ */
 export function* removeDenial(context: DenialContext, earlier: VerifiedEdit, search: Search): Task<VerifiedEdit[]> {
   const removal = { context, earlier, search }
   const ofObjects = yield* verifyObjectEdits(removal)
@@ -32,10 +38,14 @@ export function* removeDenial(context: DenialContext, earlier: VerifiedEdit, sea
   return edits.filter((edit, index) => edit.preference !== 'new object' || !hasBetterKind(edit, edits.slice(0, index)))
 }
 
-/** A correction is not counted, so that adding next to it is still offered. */
+/**
+ * Checks whether any edit has a better preference than the proposal. Corrections do not count, so that an additive edit
+ * is still offered as an alternative.
+ */
 const hasBetterKind = (proposal: Pick<Proposal, 'preference'>, edits: readonly VerifiedEdit[]): boolean =>
   edits.some(edit => edit.preference !== 'correction' && comparePreferences(edit, proposal) < 0)
 
+/** Verifies the proposals that edit or add objects directly, in order of preference. */
 function* verifyObjectEdits(removal: Removal): Task<EditsByTitle> {
   const { context, earlier, search } = removal
   const byTitle: EditsByTitle = new Map()
@@ -49,7 +59,10 @@ function* verifyObjectEdits(removal: Removal): Task<EditsByTitle> {
   return byTitle
 }
 
-/** The best edit with the title of a proposal. Only what can come first is tried in further places. */
+/**
+ * Verifies a proposal's placements, and returns the best edit with the proposal's title. Further placements are only
+ * tried while the proposal can still rank first.
+ */
 function* verifyPlaces(proposal: Proposal, byTitle: EditsByTitle, removal: Removal): Task<VerifiedEdit | undefined> {
   const { context, earlier, search } = removal
   const fits = ({ misfits }: VerifiedEdit) => misfits === earlier.misfits
@@ -68,7 +81,7 @@ function* verifyPlaces(proposal: Proposal, byTitle: EditsByTitle, removal: Remov
   return best
 }
 
-/** Whether it is written into files, and opens no more than the edits before it. */
+/** Checks whether an edit is fully written to files and has no more side effects than the earlier edit. */
 const isExact = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
   edit.printed === earlier.printed && countOpenings(edit.alsoOpens) <= countOpenings(earlier.alsoOpens)
 
@@ -76,7 +89,10 @@ const isUnbeatable = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
   edit.misfits === earlier.misfits &&
   (edit.preference !== 'unusual' || (isExact(edit, earlier) && edit.inBases === earlier.inBases))
 
-/** An edit of values that opens too much is still offered, but loses its preference. */
+/**
+ * Verifies the proposals that edit chart values. An edit that grants too much is still offered, but is demoted to
+ * "unusual".
+ */
 function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<VerifiedEdit[]> {
   const { context, earlier, search } = removal
   const byTitle: EditsByTitle = new Map()
@@ -93,8 +109,9 @@ function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<Ver
 }
 
 /**
- * A connection between a chart's own pods only goes into a list of further rules if the policy's template cannot take it. A list
- * of peers for the port is the place that the chart's author has made for it.
+ * Checks whether a values edit should be a template edit instead. A connection between a chart's own pods only goes
+ * into a list of extra rules if the policy's template cannot be edited. A per-port peer list is exempt, because the
+ * chart's author provided it for this purpose.
  */
 function belongsInTemplate(
   proposal: Proposal & ValuesCandidateEdit,
@@ -107,8 +124,9 @@ function belongsInTemplate(
 }
 
 /**
- * Compares a list with the same edit of the object, and a switch with the best edit of an object that exists. If there is
- * none, as in a downloaded chart, a list may only open what its title says.
+ * Checks whether a values edit grants more than necessary. A list edit is compared with the equivalent object edit, and
+ * a toggle with the best edit of an existing object. If there is no equivalent edit, as in a downloaded chart, a list
+ * edit must have no effects beyond its title.
  */
 function opensTooMuch(
   edit: VerifiedEdit,

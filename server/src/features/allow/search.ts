@@ -1,4 +1,4 @@
-/** Removes one denial after the other, until the requests are allowed in their copy. */
+/** Removes denials one at a time until the selected cluster allows the requests. */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
@@ -11,29 +11,29 @@ import { removeDenial } from './remove-denial.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 
 export interface SearchResult {
-  /** The best first. If there are several denials, the best edit for each is joined into one. */
+  /** Sorted best first. If there are several denials, their best edits are combined into a single edit. */
   edits: VerifiedEdit[]
   /** The requests that stay denied, with the reason. */
   denied: Map<Request, string>
 }
 
 /**
- * Searches edits for all requests, and checks each with `explain`. If an edited request is still denied, the
- * search starts again without it.
+ * Finds edits for all requests, and confirms each edit with `explain`. If an edited request is still denied, the search
+ * restarts without that request.
  */
 export function* searchEdits(search: Search): Task<SearchResult> {
   const { edits, reasons, edited } = yield* removeAllDenials(search)
   const [best = search.start, ...others] = edits
-  const deniedAfterBest = yield* deniedByExplain(best, search, { reasons, edited })
+  const deniedAfterBest = yield* findRemainingDenials(best, search, { reasons, edited })
   const denied = new Map([...reasons, ...deniedAfterBest])
   if (![...edited].some(request => denied.has(request))) {
     const working = yield* mapTask(others, function* (edit) {
-      const deniedAfterEdit = yield* deniedByExplain(edit, search, { reasons, edited })
+      const deniedAfterEdit = yield* findRemainingDenials(edit, search, { reasons, edited })
       return deniedAfterEdit.size > deniedAfterBest.size ? [] : [edit]
     })
     return { edits: [...edits.slice(0, 1), ...working.flat()], denied }
   }
-  // Nothing is opened for a request that stays denied for another reason.
+  // Do not grant partial access for a request that stays denied for another reason.
   const questions = search.questions.flatMap(
     question => withoutRequests(question, request => denied.has(request)) ?? [],
   )
@@ -47,14 +47,14 @@ function withoutRequests(question: Question, isLeftOut: (request: Request) => bo
 }
 
 interface Progress {
-  /** Why no edit removes the denial of a request. */
+  /** For each request that no edit can allow, the reason. */
   reasons: Map<Request, string>
   edited: Set<Request>
 }
 
 /**
- * Removes what denies the requests, one denial at a time, each on top of the best edit so far. Alternatives are
- * only kept for the first denial. A request whose denial cannot be removed is given up, with the reason.
+ * Removes denials greedily, each on top of the best edit so far. Alternatives are only kept for the first denial. If a
+ * denial cannot be removed, its requests are skipped and the reason is recorded.
  */
 function* removeAllDenials(search: Search): Task<Progress & { edits: VerifiedEdit[] }> {
   const { start, questions, options } = search
@@ -78,14 +78,17 @@ function* removeAllDenials(search: Search): Task<Progress & { edits: VerifiedEdi
       question = withoutRequests(question, request => requests.includes(request))
     }
   }
-  return { ...progress, edits: yield* asCompleteAsFirst(edits, search) }
+  return { ...progress, edits: yield* dropIncompleteAlternatives(edits, search) }
 }
 
 /**
- * Keeps the alternatives that allow as much as the best edit. The best edit can remove further denials that
- * another one leaves, as a ClusterRole does for other namespaces.
+ * Keeps only the alternatives that leave the same denials as the best edit. The best edit can remove several denials at
+ * once, as a ClusterRole does for requests in other namespaces.
  */
-function* asCompleteAsFirst(edits: readonly VerifiedEdit[], { questions, options }: Search): Task<VerifiedEdit[]> {
+function* dropIncompleteAlternatives(
+  edits: readonly VerifiedEdit[],
+  { questions, options }: Search,
+): Task<VerifiedEdit[]> {
   if (edits.length < 2) return [...edits]
   const denialsLeft = yield* mapTask(edits, function* (edit) {
     const keys = yield* mapTask(questions, function* (question) {
@@ -97,16 +100,16 @@ function* asCompleteAsFirst(edits: readonly VerifiedEdit[], { questions, options
 }
 
 /**
- * The requests that are still denied after an edit. The last word is that of `explain`. What depends on a gap counts
- * as allowed if an edit has removed what denied it.
+ * Returns the requests that are still denied after an edit, with the verdict of `explain`. For an edited request, a
+ * verdict that depends on a gap (an unread source) counts as allowed.
  */
-function* deniedByExplain(edit: VerifiedEdit, { questions, options }: Search, { reasons, edited }: Progress) {
+function* findRemainingDenials(edit: VerifiedEdit, { questions, options }: Search, { reasons, edited }: Progress) {
   const denied = new Map<Request, string>()
   for (const question of questions) {
     for (const request of question.requests.filter(candidate => !reasons.has(candidate))) {
       const alone: Question = { ...question, requests: [request] }
       const isDenied = (yield* findAskedCluster(edit, alone, options)).findDenial() !== undefined
-      // `explain` does not see printed objects, or what is disabled.
+      // `explain` does not see printed objects or disabled resources.
       if (edit.printed.length > 0 && !isDenied) continue
       const verdict = yield* verdictUnlessAllowed(request, edit.snapshot, edited.has(request), options)
       if (verdict !== undefined || isDenied) denied.set(request, verdict ?? 'No file can take the edit')
@@ -125,7 +128,7 @@ export function* verdictUnlessAllowed(
   isEdited: boolean,
   options: ExplainOptions,
 ): Task<string | undefined> {
-  // An error is about the cluster before the edit.
+  // A pasted error describes the cluster before the edit, so it is no longer evidence of a denial.
   const asked = 'wasDenied' in request && isEdited ? { ...request, wasDenied: false } : request
   const answers = yield* answerRequest(asked, snapshot, { ...options, auditPolicies: [] })
   if (answers.length === 0) return 'The files have no objects that decide it'

@@ -1,4 +1,4 @@
-/** Adds lines to a template. Its tree lacks the conditions, so this reads the text. */
+/** Inserts lines into Helm templates. Works on the text, because the parsed tree lacks the template's conditions. */
 
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
@@ -15,7 +15,7 @@ import { type FileEdit, findDocumentOffset, isInFolder } from './file-edit.ts'
 
 export interface TemplateKey {
   uri: string
-  /** Of the whole file. */
+  /** The text of the whole template file. */
   text: string
   offset: number
 }
@@ -26,7 +26,10 @@ export function isFromTemplate({ uri }: KubernetesObject, built: KubernetesObjec
   return folders.some(folder => isInFolder(uri, `${toFolderPrefix(folder)}templates`))
 }
 
-/** undefined unless one of the chart's own templates has the key literally. */
+/**
+ * Locates a rendered key in its template. Returns undefined unless the key appears literally in one of the chart's own
+ * templates.
+ */
 export function findKeyInTemplate(built: KubernetesObject, path: Path, snapshot: Snapshot): TemplateKey | undefined {
   const { object, at } = findWrittenPlace(built, { path, part: 'key' })
   const start = isFromTemplate(object, built) ? findDocumentOffset(object, built, snapshot) : undefined
@@ -35,7 +38,10 @@ export function findKeyInTemplate(built: KubernetesObject, path: Path, snapshot:
   return key.text.startsWith(`${path.at(-1)}:`, key.offset) ? key : undefined
 }
 
-/** The dash of an item that is a mapping. undefined unless a template has it literally, and outside of a loop. */
+/**
+ * Locates the dash of a rendered list item that is a block mapping. Returns undefined unless the item appears literally
+ * in a template, outside any loop.
+ */
 export function findItemInTemplate(built: KubernetesObject, path: Path, snapshot: Snapshot): TemplateKey | undefined {
   const item = nodeAt(built.document.root, path)
   const firstKey = item?.type === 'mapping' && !item.flow ? item.entries[0]?.key : undefined
@@ -48,12 +54,12 @@ export function findItemInTemplate(built: KubernetesObject, path: Path, snapshot
 
 export const findColumnInText = (text: string, offset: number): number => offset - lineStart(text, offset)
 
-/** The conditions and loops that start before a place and contain it: "if .Values.enabled". */
+/** Returns the template conditions and loops that enclose an offset, such as "if .Values.enabled". */
 export const findEnclosingBlocks = ({ text, offset }: Omit<TemplateKey, 'uri'>): Branch =>
   createBranchFinder(text, [])(offset - 1)
 
-/** The line without the parts that print nothing. */
-function printedOf(line: string): string {
+/** Removes the template actions that produce no output from a line. */
+function stripNonOutputActions(line: string): string {
   const silent = findTemplateParts(line).filter(({ kind }) => kind !== 'output')
   return applySpanEdits(
     line,
@@ -61,7 +67,10 @@ function printedOf(line: string): string {
   )
 }
 
-/** The lines that can print the value of a key at `column`, and the last end of a line that has only the key's conditions. */
+/**
+ * Returns the template lines that can render the value of a key at `column`. `end` is the offset at which to append:
+ * the end of the value's last line, after any nested blocks have closed.
+ */
 export function linesOfValue({ text, offset }: TemplateKey, column: number): { lines: string[]; end: number } {
   const branchAt = createBranchFinder(text, [])
   const keyBranch = branchAt(offset)
@@ -70,7 +79,7 @@ export function linesOfValue({ text, offset }: TemplateKey, column: number): { l
   const start = end
   for (const { 0: line, index } of text.slice(start).matchAll(/.+/g)) {
     const blocks = branchAt(start + index + line.length)
-    const content = printedOf(line)
+    const content = stripNonOutputActions(line)
     const indent = Number(/indent (\d+)/.exec(content)?.[1] ?? content.search(/\S/))
     const isContent = !/^\s*(?:#|$)/.test(content)
     const isInside = isContent && (indent > column || (indent === column && /^\s*- /.test(content)))
@@ -86,7 +95,10 @@ export function linesOfValue({ text, offset }: TemplateKey, column: number): { l
 export const isInRangeLoop = (key: TemplateKey | undefined): boolean =>
   key !== undefined && findEnclosingBlocks(key).some(block => block.startsWith('range'))
 
-/** Whether the item of `list` that has `key` can differ with other values. Blocks that start or end after it do not count. */
+/**
+ * Checks whether the item of `list` that contains `key` has template actions, so that it can vary with the values.
+ * Actions on lines after the item's content do not count.
+ */
 export function hasLogicInItem(list: TemplateKey, key: TemplateKey): boolean {
   const value = list.text.slice(list.offset, linesOfValue(list, findColumnInText(list.text, list.offset)).end)
   const starts = Array.from(value.matchAll(new RegExp(`^${/^ *-/m.exec(value)?.[0]}\\s`, 'gm')), ({ index }) => index)
@@ -97,11 +109,11 @@ export function hasLogicInItem(list: TemplateKey, key: TemplateKey): boolean {
       starts.find(start => start > at),
     )
     .split('\n')
-  const last = lines.findLastIndex(line => printedOf(line).trim() !== '')
+  const last = lines.findLastIndex(line => stripNonOutputActions(line).trim() !== '')
   return lines.slice(0, last + 1).some(line => line.includes('{{'))
 }
 
-/** After the key's value. With column -1, after its document. */
+/** Inserts lines after the key's value or, if `column` is -1, after its document. */
 export function insertAfterTemplateKey(key: TemplateKey, column: number, lines: readonly string[]): FileEdit {
   const { end } = linesOfValue(key, column)
   return { uri: key.uri, span: { start: end, end }, newText: ['', ...lines].join(detectLineEnding(key.text)) }

@@ -1,4 +1,4 @@
-/** Writes values where the user of a chart has them. */
+/** Writes chart values to the file or inline field in which the user keeps them. */
 import { groupBy } from '../../base/group-by.ts'
 import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import type { InlineValues, InstalledChart } from '../../workspace/charts/install.ts'
@@ -16,20 +16,20 @@ import type { Node } from '../../yaml/tree.ts'
 import { isCollection } from '../../yaml/tree.ts'
 import { type FileEdit, placeEditsInFile } from './file-edit.ts'
 
-/** A mapping of values in a document. It does not have to exist yet. */
+/** The location of a values mapping in a document. The mapping may not exist yet. */
 export interface ValuesPlace {
   file: SourceFile
-  /** [] if the whole file is values. */
+  /** The path of the mapping, or [] for a values file. */
   path: Path
   /** The index of the document in the file. */
   document: number
-  /** They are the defaults of the chart itself, so all of its users get a change. */
+  /** True for the chart's default values, where a change affects all of its users. */
   isDefault: boolean
 }
 
 /**
- * Finds where to write a chart's values: the values with the last word, if they are the user's. Otherwise the chart's
- * values.yaml, or new values for a downloaded chart.
+ * Finds where to write a chart's values. Prefers the user's values with the highest precedence. Falls back to the
+ * chart's values.yaml, or to new inline values for a downloaded chart.
  */
 export function findValuesPlace(installed: InstalledChart, snapshot: Snapshot): ValuesPlace | undefined {
   const { chart, release, inlineValues } = installed
@@ -57,7 +57,7 @@ function inlinePlace({ object, path }: InlineValues, { files }: Snapshot): Value
   return { file, path, document: object.index, isDefault: false }
 }
 
-/** The edits that set values in their place. Returns [] if the text cannot be edited. */
+/** Returns the edits that set values at a location, or [] if the text cannot be edited. */
 export function writeValues({ file, path, document: index }: ValuesPlace, values: readonly ValueChange[]): FileEdit[] {
   const { document, offset } = file.stream().documents[index] ?? {}
   if (!document?.root || !isCollection(document.root)) return path.length === 0 ? [appendValues(file, values)] : []
@@ -84,8 +84,8 @@ function appendValues(file: SourceFile, values: readonly ValueChange[]): FileEdi
 }
 
 /**
- * The changes that set values in an existing document. Each value goes into the deepest mapping that the document has
- * on its way.
+ * Returns the changes that set values in an existing document. Each value goes into the deepest non-empty mapping on
+ * its path.
  */
 function changesAt(root: Node, start: Path, values: readonly ValueChange[]): Change[] {
   const hasEntries = (path: Path) => {
@@ -103,8 +103,8 @@ function changesAt(root: Node, start: Path, values: readonly ValueChange[]): Cha
 }
 
 /**
- * The changes for the one field at `path`. `below` has the values for it, with keys that start there. Items are appended
- * to a list that the user has begun, so that it keeps its text. Anything else is written as a whole.
+ * Returns the changes for the field at `path`. The keys in `below` are relative to that field. New items are appended
+ * to an existing list to preserve its text. Any other value is written as a whole.
  */
 function changesOfEntry(root: Node, path: Path, below: readonly ValueChange[]): Change[] {
   const leaf = below.find(({ keys }) => keys.length === 0)

@@ -1,4 +1,4 @@
-/** The edits that only change the values of a chart: a switch, or a list that a template prints. */
+/** Finds edits that only change a chart's values, by flipping a toggle or extending a list that a template renders. */
 
 import { type CandidateEdit, type Denial, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -23,16 +23,19 @@ import { findValuesPlace, writeValues } from './user-values.ts'
 export interface ValuesCandidateEdit {
   candidateEdit: CandidateEdit
   fileEdits: FileEdit[]
-  /** For a list: the same candidate edit as a change of objects. A switch has none. */
+  /** For a list edit, the equivalent direct edit of the objects. Undefined for a toggle. */
   ofObject: CandidateEdit | undefined
-  /** The values are the chart's own, and not those of one of its users. */
+  /** True if the edit changes the chart's default values rather than a user's overrides. */
   isDefault: boolean
   installed: InstalledChart
-  /** The list has the peers of a rule that the template already has for the port. */
+  /** True if the list supplies the peers of the template's existing rule for the port. */
   isPeerList?: boolean
 }
 
-/** Finds the values that may remove a denial. `kinds` are those of the objects that decide. */
+/**
+ * Finds values edits that may remove a denial. `kinds` are the object kinds that decide the request, such as
+ * NetworkPolicy.
+ */
 export function* proposeValues(
   denial: Denial,
   kinds: readonly string[],
@@ -49,8 +52,8 @@ export function* proposeValues(
 }
 
 /**
- * The edits of a chart's values that can remove a denial: a switch that turns on a template, or items in a list of
- * further rules. The chart's own values.yaml gets no items that name one release.
+ * Finds the edits of one chart's values that may remove a denial: toggles that enable a template, and new items in
+ * lists of extra rules. Release-specific items are never added to the chart's own values.yaml.
  */
 function* editsForChart(
   installed: InstalledChart,
@@ -89,7 +92,7 @@ function* editsForChart(
       const items = place.isDefault ? exactItems.map(item => withoutReleaseLabels(item, installed)) : exactItems
       const isPeerList = candidateEdit.edits.some(edit => 'object' in edit && edit.addedPeers === exactItems)
       if (place.isDefault && namesRelease(items, installed)) continue
-      for (const values of yield* listsFor(search, items, isNewObject ? toggles : [])) {
+      for (const values of yield* findListChanges(search, items, isNewObject ? toggles : [])) {
         const title = `${candidateEdit.title} with ${listAnd(values.map(formatPath))} in ${where}`
         inValues.push({ ...toValuesCandidateEdit({ ...candidateEdit, title }, values, candidateEdit), isPeerList })
       }
@@ -99,10 +102,10 @@ function* editsForChart(
 }
 
 /**
- * Searches the values for a list that would print these items. A list can belong to an object that is disabled, so
- * it is also searched for with each switch.
+ * Finds the lists in the values that would render the given items. A list can belong to a disabled object, so the
+ * search is repeated with each toggle enabled.
  */
-function* listsFor(
+function* findListChanges(
   search: ValueSearch,
   items: readonly Json[],
   toggles: readonly (readonly ValueChange[])[],
@@ -114,8 +117,8 @@ function* listsFor(
 }
 
 /**
- * What a list of values would have to supply, as alternatives: whole items for one list of an object of the chart, only the
- * peers of such an item, or the items of new objects.
+ * Returns the alternative sets of items that a values list could supply to implement a candidate edit: whole items for
+ * one list of a chart's object, only the peers of such an item, or the items of new objects.
  */
 function listItemsToSupply(
   installed: InstalledChart,
@@ -131,7 +134,10 @@ function listItemsToSupply(
   )
 }
 
-/** A template can leave out a key whose list is empty. The change then adds the whole list. */
+/**
+ * Returns the list items that a change adds. If a template omits the key of an empty list, the change adds the whole
+ * list.
+ */
 function itemsAddedBy(change: Change): Json[] {
   if (change.op === 'append') return [change.value]
   return 'value' in change && Array.isArray(change.value) ? change.value : []

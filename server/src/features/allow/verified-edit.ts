@@ -1,4 +1,4 @@
-/** Verifies a proposed edit: it is asked again, and compared with the files as they are. */
+/** Verifies a proposed edit by rerunning the query on the edited files and diffing them against the originals. */
 
 import type { AllowOptions } from '../../api/allow.ts'
 import type { ConnectionChange, Diff, PermissionChange } from '../../api/diff.ts'
@@ -19,7 +19,10 @@ import { type AskedCluster, findAskedCluster, findQuestionAnalyzer, type Questio
 
 /** An edit that has removed a denial, and breaks nothing. */
 export interface VerifiedEdit extends ProposedEdit {
-  /** The changes apart from the requests, with the files' own values. Edits are rejected and ranked by them. */
+  /**
+   * The side effects: all changes other than the requests, with the chart values as configured. Used to reject and rank
+   * edits.
+   */
   alsoOpens: Diff
   /** Everything that `whichrule diff` shows for the edit, apart from the requests. */
   findAllChanges(): Task<Diff>
@@ -27,15 +30,15 @@ export interface VerifiedEdit extends ProposedEdit {
   hasNewWarning: boolean
 }
 
-/** What stays the same while edits are searched. */
+/** The context that is shared by all steps of a search for edits. */
 export interface Search {
-  /** The files as they are. */
+  /** The empty edit, which represents the unedited files. */
   start: VerifiedEdit
   questions: readonly Question[]
   options: AllowOptions
   /** Whether any request is from pasted text. */
   isPasted: boolean
-  /** Collects the sentences about what the search had to leave out. */
+  /** Collects notes about parts of the search that were cut short. */
   omissions: Set<string>
 }
 
@@ -54,7 +57,10 @@ export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({
   findAllChanges: () => completedTask(joinDiffs([])),
 })
 
-/** Returns undefined unless the edit removes the denial, breaks nothing, and closes nothing that is used. */
+/**
+ * Verifies that an edit removes the denial, breaks no object or build, and removes no access that is in use. Returns
+ * undefined otherwise.
+ */
 export function* verifyEdit(
   proposed: ProposedEdit,
   context: DenialContext,
@@ -68,27 +74,37 @@ export function* verifyEdit(
   const { enabled, inAsked, complete } = yield* findSideEffects(start, proposed, questions, options)
   const verified = { ...proposed, alsoOpens: enabled, findAllChanges: complete, hasNewWarning: false }
   if (isPasted && enabled.permissions.some(isForEveryone)) return undefined
-  if (closesAny(verified)) return undefined
+  if (removesExistingAccess(verified)) return undefined
   const isShared = proposed.preference === 'object at fault' && grantsToOthers(inAsked, proposed)
-  // A role that gets a dangerous permission can have a warning, which the title already gives.
+  // Only network policy edits are checked. A dangerous RBAC permission can cause a warning, but the edit's title
+  // already reports it.
   const isChecked = context.denial.sides !== undefined && !options.exact
   const hasNewWarning =
     isChecked && (yield* addsWarning(start.snapshot, proposed.snapshot, [...proposed.texts.keys()], options))
   return { ...verified, hasNewWarning, preference: isShared ? 'unusual' : verified.preference }
 }
 
-/** Whether another subject in the same cluster gains a permission, because a binding in other files shares the edited role. */
+/**
+ * Checks whether another subject in the same cluster gains a permission, because a binding in other files shares the
+ * edited role.
+ */
 function grantsToOthers({ permissions }: Diff, { senders }: ProposedEdit): boolean {
   const userOf = ({ kind, namespace = '', name }: PermissionChange['subject']) =>
     kind === 'ServiceAccount' ? userOfAccount(namespace, name) : name
   return permissions.some(({ change, subject }) => change === 'gained' && !senders.includes(userOf(subject)))
 }
 
-/** The objects that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
+/**
+ * Counts build errors and objects that kube-apiserver rejects. A broken policy denies nothing, so breaking it would
+ * otherwise look like a fix.
+ */
 const countFaults = ({ listRejected, candidate }: AskedCluster): number =>
   listRejected().length + candidate.targets.flatMap(({ gaps }) => gaps).filter(isBuildError).length
 
-/** A wrong port can come from a value that the Service and the container print too. Correcting that would move them. */
+/**
+ * Checks whether an edit changes rendered objects other than policies. For example, a wrong port can come from a chart
+ * value that the Service and the container also use, so correcting the value would change their ports as well.
+ */
 function changesOtherKinds({ cluster: before, question }: DenialContext, after: AskedCluster): boolean {
   const policyKinds = listPolicyKinds(findQuestionAnalyzer(question).id)
   const listTexts = ({ candidate }: AskedCluster) =>
@@ -99,7 +115,8 @@ function changesOtherKinds({ cluster: before, question }: DenialContext, after: 
   return listTexts(after).some(text => !textsBefore.has(text))
 }
 
-function closesAny(edit: VerifiedEdit): boolean {
+/** Checks whether an edit removes a permission or connection that none of its corrections is meant to remove. */
+function removesExistingAccess(edit: VerifiedEdit): boolean {
   const { permissions, connections } = findUnstatedEffects(edit)
   const mayClose = (change: ConnectionChange | PermissionChange) =>
     edit.candidateEdits.some(({ correction }) => correction?.mayClose(change))
@@ -109,7 +126,7 @@ function closesAny(edit: VerifiedEdit): boolean {
   )
 }
 
-/** What it changes and the titles of its candidate edits do not say. */
+/** Returns the side effects that the titles of the candidate edits do not mention. */
 export const findUnstatedEffects = ({ alsoOpens, candidateEdits }: VerifiedEdit): Diff => ({
   ...alsoOpens,
   permissions: alsoOpens.permissions.filter(entry => !candidateEdits.some(({ isStated }) => isStated?.(entry))),
@@ -118,14 +135,14 @@ export const findUnstatedEffects = ({ alsoOpens, candidateEdits }: VerifiedEdit)
   ),
 })
 
-/** What changes apart from the requests: in the clusters that they are about, and in all other targets. */
+/** Computes an edit's changes other than the requests, both in the queried clusters and in all other targets. */
 function* findSideEffects(
   before: ProposedEdit,
   after: ProposedEdit,
   questions: readonly Question[],
   options: ExplainOptions,
 ): Task<EditDiff> {
-  const asked = yield* askedPairs(before, after, questions, options)
+  const asked = yield* listAskedClusterPairs(before, after, questions, options)
   const except = questions.flatMap(({ requests }) => requests)
   const settings = { ...options, target: undefined, openFile: undefined }
   const diff = yield* diffEdit({ before: before.snapshot, after: after.snapshot }, asked, except, settings)
@@ -142,7 +159,8 @@ function* findSideEffects(
   }
 }
 
-function* askedPairs(
+/** Returns each distinct queried cluster before and after an edit. */
+function* listAskedClusterPairs(
   before: ProposedEdit,
   after: ProposedEdit,
   questions: readonly Question[],

@@ -7,8 +7,8 @@ import { formatPath, type Path } from '../../yaml/path.ts'
 const NOTE = `Kubernetes ${formatMinor(NEWEST)} is assumed. For an older cluster, set kubernetesVersion or "ignore" in ${CONFIG_FILE}.`
 
 /**
- * Adds a note to each error that the oldest supported Kubernetes version does not have. It is used if the user has configured no
- * version, so that the newest is only an assumption.
+ * Adds a note to each error that does not occur in the oldest supported Kubernetes version. Used when no version is
+ * configured, so that the newest version is only an assumption.
  */
 export function withAssumedVersion(findings: Finding[], checkIn: (version: Minor) => Finding[]): Finding[] {
   const oldErrors = once(

@@ -1,4 +1,6 @@
-/** Runs the rules on what each target builds from a document, and leads their findings back to its text. */
+/**
+ * Runs the rules on the objects that each target builds from a document, and maps the findings back to the source text.
+ */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
@@ -33,13 +35,19 @@ export interface BuiltSettings extends CheckOptions {
   snapshot: Snapshot
   findOld: FindOld
   limit: ProblemLimit
-  /** A built object as it is written in the document that is checked. */
+  /** Returns the source of a built object in the checked document. */
   writtenOf(built: KubernetesObject): SupportedObject | undefined
-  /** Returns the cluster that a rule asks for; absent while some files are not known yet. */
+  /**
+   * Called when a rule accesses the cluster, and returns the cluster to use. Undefined while some files are not loaded
+   * yet.
+   */
   lookUp: ((cluster: Cluster) => Cluster) | undefined
 }
 
-/** The findings whose place is in this document. One that several overlays have is listed once. */
+/**
+ * Checks built objects and returns the findings located in this document. A finding that several overlays share is
+ * reported once.
+ */
 export function* checkBuiltObjects(
   document: YamlDocument,
   built: readonly BuiltObject[],
@@ -71,8 +79,9 @@ export function* checkBuiltObjects(
 }
 
 /**
- * Checks one built object. Only the object's own target can contradict it, and only what all that can share its
- * cluster lack is missing.
+ * Checks one built object in two passes. The first pass finds problems within the object's own target. The second adds
+ * the targets that can share its cluster and keeps only the findings that persist, so an object that another target
+ * provides is not reported as missing.
  */
 function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<AnalyzerFinding[]> {
   const { snapshot, lookUp, namespace } = settings
@@ -80,7 +89,7 @@ function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
   const ofWorkload = yield* checkBuiltWorkload(object, build, settings)
   const analyzer = snapshot.reader.policyOf(build.object)?.analyzer
   if (!analyzer?.storage) return ofWorkload
-  // The earlier version of an object is not built, so it is only compared with one that is not either.
+  // The baseline is not built with kustomize, so it is only compared with objects outside overlays.
   const findOld = build.overlay === undefined ? settings.findOld : undefined
   let hasLookedUp = false
   const findIn = (cluster: () => Cluster): AnalyzerFinding[] =>
@@ -123,15 +132,18 @@ function* checkBuiltWorkload(
   return reports.filter(report => !report.finding.missingRequests || confirmed.has(identifyFindingPlace(report)))
 }
 
-/** Rules see the policies that answers see. One that is rejected or replaced itself is still checked, next to all others. */
+/**
+ * Removes rejected and replaced policies from the cluster, so that rules see the same policies as queries. If the
+ * checked object is itself rejected or replaced, the cluster is returned unfiltered.
+ */
 function withAdmitted(cluster: Cluster, object: KubernetesObject, analyzer: Analyzer, settings: CheckOptions): Cluster {
   const { accepted, leftOut } = admittedPolicies(cluster, analyzer, resolveServerSettings(settings))
   return leftOut.size === 0 || leftOut.has(object) ? cluster : accepted
 }
 
 /**
- * Puts the names from the files back into findings. If kustomize renames objects, messages and fixes still need the
- * names in the files.
+ * Restores source names in the findings of an object that kustomize renamed, because messages and fixes must use the
+ * names in the files. Rechecks the object as written and substitutes the matching findings.
  */
 function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settings: BuiltSettings): AnalyzerFinding[] {
   const written = build.overlay === undefined || build.object.rendered ? undefined : settings.writtenOf(build.object)
@@ -147,8 +159,8 @@ function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settin
 }
 
 /**
- * Moves a finding from a built object to the file, patch or template in which the field is written. Only fixes that lie
- * in that file are kept.
+ * Maps a finding from a built object to the file, patch or template in which the field is written. Keeps only the fixes
+ * that apply to unpatched fields in the object's own file.
  */
 function toSourceFinding(report: AnalyzerFinding, built: KubernetesObject): SourceFinding {
   const { finding } = report
@@ -164,7 +176,7 @@ function toSourceFinding(report: AnalyzerFinding, built: KubernetesObject): Sour
   return { ...report, object, isRendered: built.rendered !== undefined, finding: { ...finding, at, related, fixes } }
 }
 
-/** Whether a fix only changes values that no patch has written or moved. */
+/** Checks whether a fix only changes values that no patch has written or moved. */
 function isInFile({ changes }: FixPlan, { patches = [], path: objectPath }: KubernetesObject): boolean {
   const overlap = (a: Path, b: Path) => a.every((step, i) => i >= b.length || step === b[i])
   const paths = changes.flatMap(change => {
@@ -177,8 +189,8 @@ function isInFile({ changes }: FixPlan, { patches = [], path: objectPath }: Kube
 type OverlayFinding = SourceFinding & { build: BuiltObject }
 
 /**
- * Reports a problem once, although several overlays build the object. The message names the overlays if not all have
- * the problem, and a fix is only kept if it is the same in each.
+ * Deduplicates the findings of an object that several overlays build. If only some overlays have the problem, the
+ * message names them. A fix is only kept if it is identical in all affected overlays.
  */
 function mergeOverlayFindings(
   reports: readonly OverlayFinding[],
@@ -211,7 +223,10 @@ function mergeOverlayFindings(
   )
 }
 
-/** A base can have a placeholder such as "cidr: PATCH_ME", and the overlays a change that only kustomize knows. */
+/**
+ * Downgrades a validation error to a warning. A base can have a placeholder such as "cidr: PATCH_ME", which the
+ * overlays may replace in a way that Whichrule cannot evaluate.
+ */
 const withUnknownChange = (finding: Finding): Finding =>
   finding.rule === 'apiserver/invalid'
     ? { ...finding, severity: 'warning', message: `${finding.message} The overlays may replace this.` }

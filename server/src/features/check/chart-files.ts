@@ -1,4 +1,4 @@
-/** Adjusts the findings in the text of a chart's files, which is not what the chart prints. */
+/** Adjusts findings in a chart's source files, whose text differs from the rendered output. */
 import { listAnd } from '../../base/wording.ts'
 import { findDocumentBranches } from '../../workspace/answers/template-conditions.ts'
 import { isNamedByTemplate } from '../../workspace/charts/named-files.ts'
@@ -9,7 +9,10 @@ import { createBranchFinder } from '../../yaml/template/branches.ts'
 import type { SourceFinding } from './object-findings.ts'
 import { findStartOffset, identifyLine } from './rendered-findings.ts'
 
-/** A template can merge a file with others, so missing fields are not reported in the file itself. The merged object is checked. */
+/**
+ * Checks whether a finding is about a missing field in a file that a template loads. The template can merge the file
+ * with others, so only the rendered object is checked for missing fields.
+ */
 export function isMissingInMergedFile(report: SourceFinding, file: SourceFile, { project }: Snapshot): boolean {
   const { analyzer, finding, object } = report
   if (!finding.apiServer || !analyzer.storage) return false
@@ -17,7 +20,10 @@ export function isMissingInMergedFile(report: SourceFinding, file: SourceFile, {
   return isMissingField && isNamedByTemplate(file.path, project().charts)
 }
 
-/** Adds its conditions to an error in a template's text that no rendering has. They tell which value makes the chart invalid. */
+/**
+ * Appends the enclosing template conditions to an error that appears in the template text but in no rendered output.
+ * The conditions show which value makes the chart invalid.
+ */
 export function withConditionNote(
   report: SourceFinding,
   printed: readonly SourceFinding[],

@@ -3,7 +3,7 @@ import { type Chart, readChartObject } from '../../cluster/chart.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-/** The chart that has the object in one of its templates. */
+/** Finds the chart whose templates folder contains the object's file. */
 export function findChartOfTemplate({ uri }: KubernetesObject, { files }: Snapshot): Chart | undefined {
   const end = `/${uri}`.lastIndexOf('/templates/')
   const file = end < 0 ? undefined : files.get(`${uri.slice(0, end)}Chart.yaml`)

@@ -3,13 +3,16 @@ import type { FindOld } from '../../workspace/baseline.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 export interface CheckSettings extends CheckOptions {
-  /** Without it, the problems only depend on the document. */
+  /** All known files. Without a snapshot, the document is checked in isolation. */
   snapshot?: Snapshot | undefined
-  /** Some files are missing from the snapshot, or it has another version of the document. Rules then get no other objects. */
+  /**
+   * True if the snapshot lacks some files or has a different version of the document. Rules then cannot see other
+   * objects.
+   */
   isIncomplete?: boolean
-  /** Default: all rules run, and what is off is dropped afterwards. */
+  /** Lets analyzers skip disabled rules. By default, all rules run and disabled findings are dropped afterwards. */
   isRuleOff?: ((ruleId: string) => boolean) | undefined
-  /** Default: from `baseline`. */
+  /** Finds an object's previous version. Defaults to a lookup in `baseline`. */
   findOld?: FindOld | undefined
   /** Called if the problems depend on other documents. */
   onLookUp?: () => void

@@ -1,4 +1,4 @@
-/** The problems of files: those of their text, of the objects that are built from them, and of their comments. */
+/** Computes the problems of files: in their syntax, in the objects built from them, and in their comments. */
 
 import type { Finding } from '../../analyzers/finding.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
@@ -11,7 +11,7 @@ import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { createTextObject } from '../../objects/text-object.ts'
-import { applyConfiguredSeverity, isOff } from '../../rules/severity.ts'
+import { applyConfiguredSeverity, isProblemDisabled } from '../../rules/severity.ts'
 import { createBaseline } from '../../workspace/baseline.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
@@ -49,7 +49,7 @@ export interface FileFilter {
 
 const ALL_FILES: FileFilter = { isChecked: () => true, isNamed: () => false }
 
-/** The problems of all files of a snapshot, or of some, in their order. */
+/** Returns the problems of the snapshot's files that pass the filter, in file order. */
 export function checkSnapshot(
   wholeSnapshot: Snapshot,
   given: CheckOptions = {},
@@ -85,12 +85,12 @@ function problemsInGoFiles(files: readonly SourceFile[], snapshot: Snapshot, opt
 }
 
 /**
- * The documents of a file to check. With `as`, the first document is read literally, like kube-apiserver's file. The
- * other documents are still checked.
+ * Returns the documents of a file to check. With `as`, the first document is parsed literally, as kube-apiserver parses
+ * its audit policy file. The other documents are still checked.
  */
 function listCheckedDocuments(file: SourceFile, { as }: CheckOptions): readonly StreamDocument[] {
   const text = file.text()
-  // A large file that cannot matter has not counted for the limit on what is parsed.
+  // Skip large files that cannot be manifests. They were not counted toward the parsing limit.
   if (!as && text.length > INPUT_LIMITS.smallFileBytes && !mayBeManifest({ uri: file.uri, text })) return []
   const { documents } = file.stream()
   return as
@@ -98,16 +98,17 @@ function listCheckedDocuments(file: SourceFile, { as }: CheckOptions): readonly 
     : documents
 }
 
-/** The problems of one document. */
+/** Returns the problems of one document, after applying disable comments and configured severities. */
 export function* checkDocumentTask(uri: string, document: StreamDocument, settings: CheckSettings): Task<Problem[]> {
   const { snapshot, isIncomplete, onLookUp, ...options } = settings
   if (snapshot?.project().isAssertion(resolvePath(uri))) return []
   const written = supportedObjects(uri, document, { ...options, findKustomizeUse: snapshot?.findKustomizeUse })
   const listPolicies = () => snapshot?.written().policies ?? []
   const supported = written.map(policy => withStrictMode(withServerVersion(policy, listPolicies), listPolicies))
-  // A disable comment for a rule that is off must not count as unused, so its document needs all rules.
+  // Run all rules if the document has a disable comment. Otherwise a comment for a disabled rule would be reported as
+  // unused.
   const hasDisableComment = document.document.comments.some(({ text }) => text.includes('whichrule-disable'))
-  const isRuleOff = hasDisableComment ? undefined : (ruleId: string) => isOff({ rule: ruleId }, options)
+  const isRuleOff = hasDisableComment ? undefined : (ruleId: string) => isProblemDisabled({ rule: ruleId }, options)
   const findings = yield* collectFindings(uri, document, supported, { ...settings, isRuleOff })
   const { kept, notes } = applyDisableComments(document, findings)
   const known = isIncomplete ? undefined : snapshot
@@ -133,13 +134,13 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
   return problems
 }
 
-/** `checkDocumentTask` without pauses. */
+/** The synchronous version of `checkDocumentTask`. */
 export const checkDocument = (...asked: Parameters<typeof checkDocumentTask>): Problem[] =>
   runSync(checkDocumentTask(...asked))
 
 /**
- * All findings of one document: syntax errors, the problems of its objects and of embedded ones, and, in the first
- * document, those of the whole file.
+ * Collects a document's syntax errors and the findings of its objects, including embedded objects. The first document
+ * also gets the file-level findings.
  */
 function* collectFindings(
   uri: string,
@@ -152,7 +153,7 @@ function* collectFindings(
   const syntaxErrors = host
     ? locateFindings(host.object, host.analyzer.id, syntaxProblems)
     : locateTextFindings(uri, document, 'yaml', syntaxProblems)
-  // With a repeated key, the object is a mixture of several. Its problems would only follow from that.
+  // With a duplicate key, the object is a mix of several objects, so further findings would only be follow-on errors.
   if (syntaxProblems.some(({ rule }) => rule === 'yaml/duplicate-key')) return syntaxErrors
   const embeddedErrors = supported.flatMap(({ object, analyzer }) =>
     object.outerPath.length > 0 ? locateFindings(object, analyzer.id, syntaxFindings(object.document)) : [],
@@ -183,8 +184,8 @@ function* collectFindings(
 }
 
 /**
- * Adds the findings that come from Go markers. An entry of a generated role that grants nothing is reported at its
- * marker, because a fix here would not last.
+ * Adds the findings that come from kubebuilder RBAC markers. Drops warnings about ineffective entries in a generated
+ * role: they are reported at the marker, because regeneration would overwrite a fix in the role.
  */
 function* withMarkers(
   findings: readonly LocatedFinding[],
@@ -214,6 +215,6 @@ function locateFindings(object: KubernetesObject, kind: string, findings: readon
   return findings.map(finding => ({ object, kind, finding, range: toRange(finding.at), toRange, versions: undefined }))
 }
 
-/** For findings that are not about an object. */
+/** Computes the ranges of findings that belong to no object. */
 const locateTextFindings = (uri: string, document: StreamDocument, kind: string, findings: readonly Finding[]) =>
   findings.length === 0 ? [] : locateFindings(createTextObject(uri, document), kind, findings)

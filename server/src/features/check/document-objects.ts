@@ -1,6 +1,6 @@
 /**
- * Checks the objects of one document. They are checked as each target builds them. What no target builds is checked as
- * it is written: audit policies, patches, and objects in strings.
+ * Checks the objects of one document as each target builds them. Objects that no target builds are checked as written:
+ * audit policies, patches, and objects embedded in strings.
  */
 
 import { objectsOfDocument } from '../../analyzers/objects.ts'
@@ -26,14 +26,14 @@ import {
 } from './object-findings.ts'
 import { isForOtherVersions, mergeRenderedFindings } from './rendered-findings.ts'
 
-/** What the steps of one check have in common. */
+/** The context that is shared while one document is checked. */
 interface DocumentCheck {
   settings: CheckSettings
   findOld: FindOld
   limit: ProblemLimit
-  /** The objects that kustomize builds from the document, or that are applied as they are, by their path in it. */
+  /** The document's built objects (from kustomize or plain files), keyed by their path in the document. */
   buildsByPath: ReadonlyMap<string, BuiltObject>
-  /** The cluster of all objects as they are written; absent while some files are not known. */
+  /** Returns a cluster of all objects as written. Undefined while some files are not loaded. */
   writtenCluster: (() => Cluster) | undefined
 }
 
@@ -52,7 +52,7 @@ export function* checkObjectsOfDocument(
   const built = snapshot && source ? yield* findBuiltObjects(snapshot, source, settings) : []
   const file = snapshot?.files.get(uri)
   const chartFile = file && snapshot?.project().charts.isOfChart(file.path) ? file : undefined
-  // An edit of the values or of an overlay can change these problems, even if a template prints nothing now.
+  // Editing the values or an overlay can change these problems, even if the template currently renders nothing.
   if (chartFile || built.some(({ overlay }) => overlay !== undefined)) onLookUp?.()
 
   const lookUp = snapshot && !isIncomplete ? (cluster: Cluster) => lookUpCluster(cluster, settings) : undefined
@@ -94,7 +94,10 @@ export function* checkObjectsOfDocument(
   return mergeRenderedFindings(inText, printed, alone)
 }
 
-/** A rule asks for other objects, so the editor has to check the document again when these change. */
+/**
+ * Returns the cluster for a rule and records the dependency, so that the editor rechecks the document when other
+ * objects change.
+ */
 function lookUpCluster(cluster: Cluster, { onLookUp, namespace }: CheckSettings): Cluster {
   onLookUp?.()
   return namespace === undefined ? cluster : cluster.appliedTo(namespace)
@@ -116,8 +119,8 @@ const indexBuilds = (built: readonly BuiltObject[], { document }: StreamDocument
   )
 
 /**
- * Checks the objects of a document without building them. `superseded` has the places at which these reports replace
- * those of the built objects.
+ * Checks the objects of a document without building them. `superseded` has the keys of the built objects' findings that
+ * these reports replace (see `identifyFindingPlace`).
  */
 function* checkAsWritten(policies: readonly SupportedObject[], check: DocumentCheck) {
   const { settings, findOld, limit, buildsByPath, writtenCluster } = check
@@ -128,7 +131,7 @@ function* checkAsWritten(policies: readonly SupportedObject[], check: DocumentCh
     const build = isStored ? buildsByPath.get(object.path.join()) : undefined
     const atObject = (findings: readonly AnalyzerFinding[]) => findings.map(report => ({ ...report, object }))
     if (!build) {
-      // A stored kind without a build is a patch or a template. Its text is not in any cluster.
+      // An API object without a build is a patch or a template, so it belongs to no cluster.
       const cluster = isStored ? undefined : writtenCluster
       return limit.isReached() ? [] : atObject(limit.add(policy, checkPolicy(policy, settings, { cluster, findOld })))
     }
@@ -137,14 +140,15 @@ function* checkAsWritten(policies: readonly SupportedObject[], check: DocumentCh
     for (const place of removed) superseded.add(place)
     return atObject(added)
   })
-  // A patch is also checked in what it builds, but only its own text has fixes.
+  // A patch is also checked as part of the patched object. Prefer the findings in the patch itself, because only those
+  // have fixes.
   for (const report of reports) if (report.object.outerPath.length === 0) superseded.add(identifyFindingPlace(report))
   return { reports, superseded }
 }
 
 /**
- * Which findings the baseline adds and removes. The baseline is not built with kustomize. So the findings
- * that it adds and removes are taken from the text.
+ * Returns the findings that appear or disappear when an object is checked against the baseline. The baseline is not
+ * built with kustomize, so this uses the object as written.
  */
 function compareWithBaseline(policy: SupportedObject, { settings, findOld, writtenCluster: cluster }: DocumentCheck) {
   const withBaseline = checkPolicy(policy, settings, { cluster, findOld })

@@ -5,8 +5,8 @@ import { parseDocument } from '../../yaml/parse-document.ts'
 import { createEditedText, toDocumentEdits } from '../fix/apply-fixes.ts'
 
 /**
- * The first fix after which the API server accepts the changed lines. What it rejects in a text with a syntax error is
- * only known when the text can be read.
+ * Returns the first syntax fix after which kube-apiserver accepts the changed lines, or []. Each fix has to be tried,
+ * because the text can only be validated once it parses.
  */
 export function findFirstAcceptedFix(
   fixes: readonly ProposedFix[],
@@ -21,7 +21,7 @@ export function findFirstAcceptedFix(
   return accepted ? [accepted] : []
 }
 
-/** The document after edits that do not split it. */
+/** Applies edits and reparses the document. The edits must not split it into several documents. */
 export function applyEditsToDocument(place: StreamDocument, edits: readonly TextEdit[]): StreamDocument {
   const { text, format, template } = place.document
   const edited = createEditedText(text)

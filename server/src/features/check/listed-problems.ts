@@ -11,8 +11,8 @@ import type { AnalyzerFinding } from './object-findings.ts'
 import type { LocatedFinding } from './problems.ts'
 
 /**
- * The problems in the order of the text. Advice is listed once for each place: the content of an anchor is checked again at
- * each alias, with the same result. Problems from the API server are kept, because it reports each path separately.
+ * Sorts findings by position and removes duplicates, which arise because an anchor's content is rechecked at each
+ * alias. kube-apiserver errors are all kept, because it reports each path separately.
  */
 export function removeDuplicateFindings(findings: readonly LocatedFinding[]): LocatedFinding[] {
   const known = new Set<string>()
@@ -30,25 +30,25 @@ const compare = (a: Position, b: Position): number => a.line - b.line || a.chara
 /** An object is not checked if the earlier objects of its document already have too many problems. */
 export interface ProblemLimit {
   isReached(): boolean
-  /** Counts the findings of an object, and adds one if they reach the limit. */
+  /** Counts an object's findings and returns them. Appends a "too many problems" finding if the limit is exceeded. */
   add(policy: SupportedObject, findings: AnalyzerFinding[]): AnalyzerFinding[]
 }
 
-/** Counts the problems of one document. At the limit it adds a last one, which says that checking stops. */
+/** Creates the problem counter for one document. */
 export function createProblemLimit(options: CheckOptions): ProblemLimit {
   let count = 0
   const isReached = () => count > INPUT_LIMITS.documentProblems
   return {
     isReached,
     add({ object, analyzer }, findings) {
-      // A rule can be disabled.
+      // Findings of disabled rules do not count.
       count += findings.flatMap(({ finding }) => applyConfiguredSeverity(finding, options)).length
       return isReached() ? [...findings, { analyzer, finding: tooManyProblems(object) }] : findings
     },
   }
 }
 
-/** For the last object of a document that is checked. */
+/** Creates the finding for the object at which checking stops. */
 const tooManyProblems = ({ path }: KubernetesObject): Finding => ({
   rule: 'yaml/too-many-problems',
   severity: 'error',

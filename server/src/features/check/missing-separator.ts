@@ -7,15 +7,15 @@ import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts
 import type { Entry } from '../../yaml/tree.ts'
 
 /**
- * Finds where "---" is missing. A document with several objects is one mapping for YAML, in which the keys of the last
- * object overwrite the others.
+ * Finds missing "---" separators. Without a separator, YAML parses several objects as one mapping, in which later keys
+ * overwrite earlier keys.
  */
 export function missingSeparatorFindings(document: YamlDocument): Finding[] {
   const root = deref(document.root)
   if (root?.type !== 'mapping' || root.flow) return []
   const objects = splitAtRepeatedKey(root.entries).filter(keys => keys.has('apiVersion') && keys.has('kind'))
   if (objects.length < 2) return []
-  // The document can start within a condition, so that it only has the "else".
+  // Assume an open "if", because the document can start inside a condition and contain only its "else".
   const branchAt = createBranchFinder(document.template ? document.text : '', ['if'])
   const branchOf = (keys: ReadonlyMap<string, Entry> | undefined) => branchAt(keys?.get('kind')?.start ?? 0)
   // Objects under different conditions of a template can be alternatives.
@@ -39,9 +39,9 @@ function splitAtRepeatedKey(entries: readonly Entry[]): Map<string, Entry>[] {
   return groups
 }
 
-/** The finding for a key that starts a second object in the same document, with a fix that inserts "---". */
+/** Creates the finding for a key that starts a second object in the same document, with a fix that inserts "---". */
 function toMissingSeparatorFinding({ text, lineStarts }: YamlDocument, name: string, { key }: Entry): Finding {
-  // The comments directly above an object are about it.
+  // Comments directly above an object belong to it, so insert the separator above them.
   let line = lineAt(lineStarts, key.start)
   while (text[lineStarts[line - 1] ?? -1] === '#') line--
   const start = lineStarts[line] ?? key.start

@@ -17,8 +17,8 @@ const nameOf = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 const isEmpty = ({ document }: StreamDocument): boolean => isUnsetNode(deref(document.root))
 
 /**
- * Reports a file that a kube-apiserver names as its audit policy, but that has none. It is called for the first
- * document of a file. Other files are only read if it has no policy that kube-apiserver can find.
+ * Reports a file that --audit-policy-file refers to but that is not a loadable audit policy. Called for a file's first
+ * document. Other files are only read if this file fails the local check.
  */
 export function namedPolicyFindings(
   uri: string,
@@ -28,7 +28,7 @@ export function namedPolicyFindings(
 ): Finding[] {
   const file = snapshot.files.get(uri)
   const documents = file?.stream().documents ?? []
-  const fault = faultOf(documents, supported.some(isWholePolicy))
+  const fault = describePolicyFileError(documents, supported.some(isWholePolicy))
   if (!file || fault === undefined) return []
   onLookUp?.()
   if (!snapshot.project().isPlain(file.path) || !snapshot.memo(mentionsPolicyFlag)) return []
@@ -54,12 +54,15 @@ export function namedPolicyFindings(
   ]
 }
 
-/** It spares parsing all files because one is empty. */
+/** Searches the file texts for the flag. This cheap check avoids parsing all files just because one file is empty. */
 const mentionsPolicyFlag = ({ files }: Snapshot): boolean =>
   [...files.values()].some(file => isManifestFileName(file.path) && file.text().includes('audit-policy-file'))
 
-/** Rules without a header and a ConfigMap without data are of no use as manifests, so they are meant as the policy. */
-function isUseless({ document }: StreamDocument): boolean {
+/**
+ * Checks for bare "rules" without a kind, or a ConfigMap without data. Neither is useful as a manifest, so the file was
+ * probably meant as the audit policy.
+ */
+function isLikelyMeantAsPolicy({ document }: StreamDocument): boolean {
   const root = deref(document.root)
   if (root?.type !== 'mapping') return false
   const object = createReader(root, [])
@@ -67,8 +70,11 @@ function isUseless({ document }: StreamDocument): boolean {
   return object.text('kind') === 'ConfigMap' && !object.given('data') && !object.given('binaryData')
 }
 
-/** A manifest without any policy only has the same name. Syntax errors are reported anyway. */
-function faultOf(documents: readonly StreamDocument[], isPolicy: boolean): string | undefined {
+/**
+ * Returns why kube-apiserver cannot load a file as its audit policy. Returns undefined for syntax errors, which are
+ * reported elsewhere, and for unrelated manifests, which probably just share the file name.
+ */
+function describePolicyFileError(documents: readonly StreamDocument[], isPolicy: boolean): string | undefined {
   const [first] = documents
   if (!first || first.document.problems.length > 0 || first.document.template) return undefined
   const { text } = first.document
@@ -77,7 +83,7 @@ function faultOf(documents: readonly StreamDocument[], isPolicy: boolean): strin
     return isBrokenJson ? 'it is not valid JSON, although it starts with "{"' : undefined
   }
   if (documents.every(isEmpty)) return 'it is empty'
-  if (documents.length === 1 && isUseless(first)) return 'it is not a Policy'
+  if (documents.length === 1 && isLikelyMeantAsPolicy(first)) return 'it is not a Policy'
   if (!documents.some(({ document }) => document.text.includes('audit.k8s.io/'))) return undefined
   return isEmpty(first) ? 'its first document is empty' : 'its first document is not a Policy'
 }

@@ -22,18 +22,18 @@ import { withoutTemplateArtifacts } from './template-findings.ts'
 export interface AnalyzerFinding {
   analyzer: Analyzer
   finding: Finding
-  /** The versions with the problem, if not all have it. */
+  /** The affected Kubernetes versions. Undefined if all checked versions are affected. */
   versions?: string | undefined
 }
 
-/** A finding at the place where its value is written. */
+/** A finding that is mapped to its source location. */
 export interface SourceFinding extends AnalyzerFinding {
   object: KubernetesObject
-  /** It was found in the output of a template. */
+  /** True if the finding comes from rendered template output. */
   isRendered?: boolean
 }
 
-/** What an object is compared with. */
+/** The context in which an object is checked. */
 export interface Surroundings {
   /** Called when a rule asks for other objects; absent if they are not known. */
   cluster?: (() => Cluster) | undefined
@@ -41,7 +41,7 @@ export interface Surroundings {
   isEnabledForCheck?: boolean
 }
 
-/** The problems in every version of the range. */
+/** Runs an analyzer's rules on an object, for every Kubernetes version in the configured range. */
 export function checkPolicy(
   { object, analyzer }: SupportedObject,
   options: CheckOptions & Pick<CheckSettings, 'snapshot' | 'isRuleOff'>,
@@ -61,7 +61,7 @@ export function checkPolicy(
     areTogether: snapshot?.memo(createTogetherTest),
     listDefinitions: snapshot && (() => snapshot.written().manifests.definitions),
     isEnabledForCheck,
-    // Only the text of a template shows for which versions it prints a field.
+    // Only the template text shows for which Kubernetes versions a field is rendered.
     chart: snapshot && !object.rendered ? () => findChartOfTemplate(object, snapshot) : undefined,
   }
   const check = (version: Minor) => analyzer.check(object, { ...context, version })
@@ -78,7 +78,10 @@ export function checkPolicy(
   }))
 }
 
-/** A finding that several versions have is listed once. It names its versions, unless all have it. */
+/**
+ * Runs a check for each version and merges identical findings. A finding lists its versions unless it occurs in all of
+ * them.
+ */
 function checkEachVersion(minors: readonly Minor[], check: (version: Minor) => Finding[]) {
   const versionedFindings = minors.flatMap(version => check(version).map(finding => ({ version, finding })))
   const groups = groupBy(versionedFindings, ({ finding: { rule, at, apiServer, message } }) =>
@@ -91,7 +94,7 @@ function checkEachVersion(minors: readonly Minor[], check: (version: Minor) => F
   })
 }
 
-/** The problems that are reported at a workload, such as a namespace without policies. */
+/** Returns the findings that are reported on a workload, such as a namespace without policies. */
 export function checkWorkload(
   object: KubernetesObject,
   options: CheckOptions,
@@ -116,6 +119,9 @@ function admittedIn(cluster: Cluster, analyzer: Analyzer, options: CheckOptions)
   return (leftOut.size === 0 ? cluster : accepted).deployed(analyzer)
 }
 
-/** The same for a finding about the same thing, even if its message has other names. */
+/**
+ * Returns a key made of a finding's rule and location. The message is excluded, because object names in it can differ
+ * between builds.
+ */
 export const identifyFindingPlace = ({ finding: { rule, at } }: Pick<AnalyzerFinding, 'finding'>): string =>
   JSON.stringify([rule, at.path, at.part, at.inside, at.span?.start])

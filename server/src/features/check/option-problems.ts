@@ -12,11 +12,11 @@ const SETTINGS: ReadonlySet<unknown> = new Set(RULE_SETTINGS)
 /** Removes invalid options, which callers without types or with user input can pass. */
 export function keepValidOptions(options: CheckOptions): CheckOptions {
   const { as, rules, presets, ...rest } = options
-  const sound = Object.entries(rules ?? {}).filter(([, setting]) => SETTINGS.has(setting))
+  const validRules = Object.entries(rules ?? {}).filter(([, setting]) => SETTINGS.has(setting))
   return {
     ...rest,
     ...(presets !== undefined && { presets: [presets].flat().filter(isPreset) }),
-    ...(rules && { rules: Object.fromEntries(sound) }),
+    ...(rules && { rules: Object.fromEntries(validRules) }),
     ...(as !== undefined && isKind(as) && { as }),
   }
 }
@@ -57,7 +57,7 @@ function ruleProblem(uri: string, id: string, setting: string): Problem[] {
 
 const START = { line: 0, character: 0 }
 
-/** A problem of the options has no place in a file, so it is shown at the start. */
+/** Creates a problem about an option. Options have no source location, so it is placed at the start of the file. */
 const toProblem = (uri: string, message: string, rule = 'config/invalid-value'): Problem => ({
   rule,
   severity: ruleById(rule)?.severity ?? 'error',

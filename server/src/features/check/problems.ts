@@ -20,7 +20,7 @@ export interface LocatedFinding {
   finding: Finding
   range: Range
   toRange: FindRange
-  /** The versions with the problem, if not all have it. */
+  /** The affected Kubernetes versions. Undefined if all checked versions are affected. */
   versions: string | undefined
 }
 
@@ -28,8 +28,8 @@ export interface LocatedFinding {
 export type ChooseFixes = (fixes: readonly ProposedFix[]) => readonly ProposedFix[]
 
 /**
- * Turns a finding into its public form. A problem underlines one line, unless it fades its whole range. Fixes are
- * computed on first use.
+ * Converts a finding to a public `Problem`. The range is limited to one line, except for hints that gray out
+ * unnecessary code. Fixes are computed lazily.
  */
 export function toProblem(
   { object, kind, finding, toRange, versions }: LocatedFinding,
@@ -60,7 +60,10 @@ export function toProblem(
   )
 }
 
-/** A long message is cut in the middle, because its start says what happens, and its end says what to do. */
+/**
+ * Prepares a message for display. A long message is truncated in the middle, because its start states the problem and
+ * its end states the remedy.
+ */
 function toDisplayedMessage(text: string): string {
   const fullText = displayText(text)
   const half = DISPLAY_LIMITS.messageLength / 2
@@ -99,7 +102,9 @@ interface Unfixed {
   [COMPUTE_FIXES](): Fix[]
 }
 
-/** One getter for all problems. With separate ones, each problem would be twice as large and slow to create. */
+/**
+ * A getter that all problems share. A getter per problem would double each problem's size and slow down its creation.
+ */
 const LAZY_FIXES: PropertyDescriptor & ThisType<Unfixed> = {
   enumerable: true,
   configurable: true,
@@ -111,7 +116,7 @@ const LAZY_FIXES: PropertyDescriptor & ThisType<Unfixed> = {
 }
 
 /** Adds the fixes to a problem, computed on first use, because most problems are only shown. */
-function addLazyFixes(problem: Omit<Problem, 'fixes'>, work: () => Fix[]): Problem {
-  Object.defineProperty(problem, COMPUTE_FIXES, { value: work })
+function addLazyFixes(problem: Omit<Problem, 'fixes'>, computeFixes: () => Fix[]): Problem {
+  Object.defineProperty(problem, COMPUTE_FIXES, { value: computeFixes })
   return Object.defineProperty(problem, 'fixes', LAZY_FIXES) as Problem
 }

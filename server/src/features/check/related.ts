@@ -4,9 +4,7 @@ import type { YamlDocument } from '../../yaml/document.ts'
 /** Another place that a problem refers to. */
 export type Related = NonNullable<Problem['related']>[number]
 
-/**
- * Stores the document of a place in another object. Not enumerable, so that it does not appear among the properties.
- */
+/** The key of a non-enumerable property that stores the document of a related location in another object. */
 const OUTER = Symbol('document')
 
 interface MaybeEmbedded {
@@ -17,7 +15,7 @@ export const relatedInDocument = (document: YamlDocument, place: Related): Relat
   Object.defineProperty(place, OUTER, { value: document })
 
 /**
- * For callers that keep problems while files are edited: the document that the range counts lines in; undefined for the
- * problem's own document.
+ * Returns the document that contains a related location, or undefined for the problem's own document. Callers that
+ * cache problems need it to adjust ranges after edits.
  */
 export const findRelatedDocument = (place: Related & MaybeEmbedded): YamlDocument | undefined => place[OUTER]

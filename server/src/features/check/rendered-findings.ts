@@ -1,4 +1,7 @@
-/** What a template prints is checked with the other objects of its chart, and its text is checked alone. */
+/**
+ * Combines the two checks of a Helm template: the rendered output is checked with the chart's other objects, and the
+ * template text is checked in isolation.
+ */
 import type { Finding } from '../../analyzers/finding.ts'
 import { joinShortList } from '../../analyzers/quoting.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -15,7 +18,10 @@ import { createBranchFinder } from '../../yaml/template/branches.ts'
 import { findTemplateParts } from '../../yaml/template/find-parts.ts'
 import type { SourceFinding } from './object-findings.ts'
 
-/** A finding about the output of a template, which says what it takes for granted. */
+/**
+ * Adds the rendering assumptions (enabled toggles, unset values) to a finding in Helm output, and lowers its severity
+ * if they make it uncertain.
+ */
 export function withRenderingNote(finding: Finding, { object, release }: BuiltObject): Finding {
   const { toggles = [], hasDefaultValues } = release ?? {}
   const isUnset = finding.apiServer && hasDefaultValues && hasEmptyOutput(object, finding)
@@ -23,22 +29,25 @@ export function withRenderingNote(finding: Finding, { object, release }: BuiltOb
     ...(isUnset ? ['A value is empty here unless the user of the chart sets it.'] : []),
     ...(toggles.length > 0 ? [`Checked with ${joinShortList(toggles, 'and', argument => argument)}.`] : []),
   ]
-  // Helm accepts repeated keys. kustomize does not, and Flux passes the output through it.
+  // Helm accepts duplicate keys. kustomize does not, and Flux passes Helm's output through kustomize.
   const isRepeated = finding.rule === 'yaml/duplicate-key'
-  // The chart may expect further values together with the switches.
+  // The chart may expect other values to be set together with the toggles.
   const isUnsure = finding.severity === 'error' && (isRepeated || toggles.length > 0)
   const noted = { ...finding, message: [finding.message, ...notes].join(' ') }
   if (isUnset) return { ...noted, severity: 'information' }
   return isUnsure ? { ...noted, severity: 'warning' } : noted
 }
 
-/** Advice about a single value is premature while the chart leaves a part of it for its user to fill in. */
+/**
+ * Checks whether an advisory finding is about a scalar that the chart's user still has to fill in. Such advice would be
+ * premature.
+ */
 export function isAboutUnsetValue(finding: Finding, { object, release }: BuiltObject): boolean {
   if (finding.apiServer || !object.rendered || !release?.hasDefaultValues) return false
   return nodeAt(object.document.root, finding.at.path)?.type === 'scalar' && hasEmptyOutput(object, finding)
 }
 
-/** Whether a line of the value comes from one with actions that all print nothing. */
+/** Checks whether any line of the finding's value comes from a template line whose actions all rendered as empty. */
 function hasEmptyOutput({ document, rendered }: KubernetesObject, { at }: Finding): boolean {
   // A missing field is reported at the first line of its mapping.
   const { start, end } = at.span ?? spanOfPlace(document.root, atValue(at.path))
@@ -69,8 +78,8 @@ export const findStartOffset = ({ object, finding: { at } }: SourceFinding): num
 const ABOUT_VERSIONS = ['apiserver/no-kind-match', 'rbac/resource-not-served']
 
 /**
- * A block that tests .Capabilities can be meant for other versions, so its text is not checked for removed APIs. Its output
- * still is.
+ * Checks whether a finding about an unserved API is inside a block that tests .Capabilities. Such a block may be meant
+ * for other Kubernetes versions, so only its rendered output is checked for removed APIs.
  */
 export function isForOtherVersions(report: SourceFinding, file: SourceFile): boolean {
   const { document, outer } = report.object
@@ -81,15 +90,16 @@ export function isForOtherVersions(report: SourceFinding, file: SourceFile): boo
 }
 
 /**
- * Findings in the text and in the output are compared by their line, because an action and its output start at different
- * columns.
+ * Returns a key that matches findings in a template's text with findings in its output. It uses the line rather than
+ * the offset, because an action and its output start at different columns.
  */
 export const identifyLine = (report: SourceFinding): string =>
   `${report.finding.rule} ${report.object.outerPath} ${lineAt(lineStarts(report.object.document), findStartOffset(report))}`
 
 /**
- * One finding for what the text and the output have in common. `alone` are those of the output without other objects: if
- * the other objects resolve one of these or make it harmless, they also do that for the text.
+ * Merges the findings in a template's text (`written`) with those in its output (`printed`). `alone` has the findings
+ * of the output without other objects. If the other objects resolve or change such a finding, the matching finding in
+ * the text is dropped or changed as well.
  */
 export function mergeRenderedFindings(
   written: readonly SourceFinding[],
@@ -105,11 +115,11 @@ export function mergeRenderedFindings(
     const [inCluster, inIsolation] = [find(byLine)?.finding, find(aloneByLine)?.finding]
     if (!inIsolation || (inCluster?.message === inIsolation.message && inCluster.severity === inIsolation.severity))
       return report
-    // Only the text has fixes.
+    // Only findings in the template text have fixes.
     return inCluster ? { ...report, finding: { ...inCluster, at: report.finding.at, fixes: report.finding.fixes } } : []
   })
   const lines = new Set(written.map(identifyLine))
-  // Several objects can include the same definition.
+  // Deduplicate, because several objects can include the same named template.
   const others = groupBy(
     printed.filter(report => !lines.has(identifyLine(report))),
     report => `${findStartOffset(report)} ${report.finding.message}`,

@@ -20,22 +20,27 @@ export function syntaxFindings(document: YamlDocument): Finding[] {
       message: `kube-apiserver and kubectl cannot parse this file: ${message}.`,
       at: { path: [], part: 'entry', span: { start, end } },
       apiServer: { type: 'YAML', path: '', stage: 'yaml', message, fatal: true },
-      ...(starAt(document, start) && { fixes: [quoteStars(document, doubleQuoted), quoteStars(document, listed)] }),
+      ...(starAt(document, start) && {
+        fixes: [quoteStars(document, doubleQuoted), quoteStars(document, quoteAsList)],
+      }),
     },
   ]
 }
 
-/** A whole key or value that begins with a wildcard, which YAML reads as an alias with an invalid name. */
+/**
+ * Returns the unquoted key or value at an offset if it starts with a wildcard, which YAML parses as an alias with an
+ * invalid name.
+ */
 const starAt = ({ text }: YamlDocument, at: number): string | undefined =>
   /^\*(?!\w+(?:[\s,\]}:]|$))[^\s,\]}]*?(?=:?(?:[\s,\]}]|$))/.exec(text.slice(at))?.[0]
 
-/** "verbs: *" needs a list. */
-const listed = (word: string, before: string): string =>
+/** Quotes a word, and wraps it in a list if it directly follows a key, because "verbs: *" needs a list. */
+const quoteAsList = (word: string, before: string): string =>
   before.trimEnd().endsWith(':') ? `[${doubleQuoted(word)}]` : doubleQuoted(word)
 
 /**
- * The fix that quotes each bare "*". Each of them is an error, so one fix is for all. Only the first fix that the API
- * server accepts is offered.
+ * Creates a single fix that quotes every bare "*", since each is a syntax error. Of the quoting styles, only the first
+ * that kube-apiserver accepts is offered.
  */
 function quoteStars(document: YamlDocument, write: (word: string, before: string) => string): FixPlan {
   const starts = new Set(document.problems.map(({ start }) => start))

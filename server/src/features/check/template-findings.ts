@@ -10,10 +10,13 @@ import { formatPlace, type Path } from '../../yaml/path.ts'
 import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
 import { createExclusionTest } from '../../yaml/template/exclusion.ts'
 
-/** The findings of an object without the other objects. */
+/** Checks an object in isolation. */
 type CheckAlone = (object: KubernetesObject) => Finding[]
 
-/** Leaves out what is only wrong with the text, but not with an object that a script or a template makes of it. */
+/**
+ * Drops false positives that only exist in the source text, and not in any object that a template or script can produce
+ * from it.
+ */
 export function withoutTemplateArtifacts(findings: Finding[], object: KubernetesObject, check: CheckAlone): Finding[] {
   const rest = findings.filter(finding => !isAtScriptPlaceholder(object, finding.at))
   if (!object.document.template || rest.length === 0) return rest
@@ -23,7 +26,10 @@ export function withoutTemplateArtifacts(findings: Finding[], object: Kubernetes
 
 const pathInObject = ({ at }: Finding, object: KubernetesObject): Path => at.path.slice(object.path.length)
 
-/** A condition can make the object one of another project, and add the fields of that kind. */
+/**
+ * Checks whether an unknown field may belong to a third-party kind. A template condition can change the object's kind
+ * and add that kind's fields.
+ */
 function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
   if (finding.apiServer?.type !== 'UnknownField' || !object.memo(canBeForeignObject)) return false
   const regionAt = (path: Path) => object.memo(findTemplateRegions).at(nodeAt(object.root, path)?.start ?? 0).id
@@ -31,9 +37,9 @@ function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
 }
 
 /**
- * The tree of a template has all of its branches, also those that exclude each other. A finding is only real if it remains
- * in a choice of branches that can be rendered together. Two choices are tried: the earliest compatible branches, and the
- * latest.
+ * Returns a predicate for findings that can occur in real output. A template's parse tree contains all branches,
+ * including mutually exclusive branches, so a finding must persist in a set of branches that can render together. As a
+ * heuristic, two sets are tried: the earliest compatible branches, and the latest.
  */
 function createRenderingTest(object: KubernetesObject, check: CheckAlone): (finding: Finding) => boolean {
   const excludes = createExclusionTest()
@@ -74,6 +80,9 @@ function listBranches(object: KubernetesObject): Branch[] {
 const findStartOffset = (finding: Finding, object: KubernetesObject): number =>
   finding.at.span?.start ?? spanOfPlace(object.root, { ...finding.at, path: pathInObject(finding, object) }).start
 
-/** Indexes change when items are left out, but the keys on the way to a place and its offset do not. */
+/**
+ * Returns a key that identifies a finding across branch selections. It omits list indexes, which shift when items are
+ * removed.
+ */
 const identifyFinding = (finding: Finding, object: KubernetesObject): string =>
   `${finding.rule} ${formatPlace([], finding.at).replaceAll(/\[\d+\]/g, '')} ${findStartOffset(finding, object)}`

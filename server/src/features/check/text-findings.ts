@@ -1,4 +1,4 @@
-/** The problems of a document's text, which keep kubectl or kube-apiserver from reading its objects. */
+/** Finds text-level problems that prevent kubectl or kube-apiserver from reading a document's objects. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { hasWordsOfSupportedObject } from '../../analyzers/find-analyzer.ts'
@@ -12,13 +12,13 @@ import { missingSeparatorFindings } from './missing-separator.ts'
 import { reportNotAMapping, syntaxFindings } from './syntax.ts'
 
 /**
- * The findings about the text of a document, such as syntax errors. `analyzer` is that of the document's object.
- * Documents that have nothing to do with supported objects have none.
+ * Returns a document's text-level findings, such as syntax errors. `analyzer` is the analyzer for the document's
+ * object, if any. Documents that are unrelated to the supported kinds get no findings.
  */
 export function textFindings(place: StreamDocument, options: CheckOptions, analyzer: Analyzer | undefined): Finding[] {
   const hasSupported = analyzer !== undefined
   const forced = isForcedAuditPolicy(place, options)
-  if (hasSupported || forced || (mentionsUs(place) && !isInComment(place))) {
+  if (hasSupported || forced || (mentionsSupportedGroup(place) && !isInComment(place))) {
     const findings = syntaxFindings(place.document)
     if (findings.length > 0) return findings
   }
@@ -30,8 +30,11 @@ export function textFindings(place: StreamDocument, options: CheckOptions, analy
   return mayHaveSeveral ? missingSeparatorFindings(place.document) : []
 }
 
-/** The text cannot be read, but names a supported group with a version, and no kind that is unsupported. */
-function mentionsUs({ document }: StreamDocument): boolean {
+/**
+ * Guesses whether a document that may not parse has a supported object. It must mention a supported API group with a
+ * version, and either a supported kind or no kind at all.
+ */
+function mentionsSupportedGroup({ document }: StreamDocument): boolean {
   const text = searchedTextOf(document)
   return analyzers.some(
     ({ group, kinds: names }) =>
@@ -41,6 +44,6 @@ function mentionsUs({ document }: StreamDocument): boolean {
   )
 }
 
-/** A comment of Helm can contain "---", and then it starts and ends in different documents. */
+/** Checks whether a document contains only one end of a Helm comment. This happens when the comment contains "---". */
 const isInComment = ({ document: { text } }: StreamDocument): boolean =>
   text.includes('/*') ? /^\{\{\/\*\s*$/m.test(text) && !text.includes('*/') : /^\*\/\}\}/m.test(text)

@@ -10,13 +10,13 @@ interface Lines {
 /** Finds the problems of a text alone, without other files. */
 type CheckText = (text: string) => Task<Problem[]>
 
-/** No text can follow at any column. */
+/** A value of `openColumn` that means that the text cannot continue at any column. */
 const CLOSED = Number.POSITIVE_INFINITY
 
 /**
- * While a line is typed, only the problems that do not depend on it are shown. One in the same list item, such as a rule,
- * must also exist without the line. One elsewhere must also exist without the whole item. `problems` are those of the current
- * text, with the other files.
+ * Filters out the problems caused by the line that the user is still typing. A problem in the same list item (such as a
+ * rule) is kept if it also occurs without that line. A problem elsewhere is kept if it also occurs without the whole
+ * item. `problems` are the current text's problems, checked with the other files.
  */
 export function* findFinishedProblems(
   text: string,
@@ -24,7 +24,7 @@ export function* findFinishedProblems(
   problems: Problem[],
   check: CheckText,
 ): Task<Problem[]> {
-  // A line that cannot be parsed yet says nothing about the rest of the document.
+  // While the line does not parse, the rest of the document cannot be judged.
   if (problems.length === 0 || problems.some(isSyntaxError)) return []
   const lines = text.split(/\r\n|\r|\n/)
   const entry = findBlock(lines, line)
@@ -38,11 +38,12 @@ export function* findFinishedProblems(
   const inItem = problems.filter(problem => isIn(problem, item) && !isIn(problem, entry))
   const elsewhere = problems.filter(problem => !isIn(problem, item))
   const kept = new Set([
-    ...(yield* keepLasting(inItem, () => removeBlock(lines, entry, openColumnInItem), check)),
-    ...(yield* keepLasting(elsewhere, () => removeBlock(lines, item, openColumn), check)),
+    ...(yield* keepPersistentProblems(inItem, () => removeBlock(lines, entry, openColumnInItem), check)),
+    ...(yield* keepPersistentProblems(elsewhere, () => removeBlock(lines, item, openColumn), check)),
   ])
 
-  // `check` cannot find what other files cause. That is kept, except on the keys above the line, such as a selector.
+  // `check` cannot reproduce cross-file problems. Keep those, except on the keys that enclose the line, such as a
+  // selector.
   const enclosing = new Set(listEnclosingLines(lines, line))
   const rest = elsewhere.filter(problem => !kept.has(problem) && !enclosing.has(problem.range.start.line))
   const ofTextAlone = new Set(rest.length > 0 ? (yield* check(text)).map(problem => identifyProblem(problem)) : [])
@@ -50,22 +51,29 @@ export function* findFinishedProblems(
   return problems.filter(problem => kept.has(problem))
 }
 
-/** A text in which the lines of a block are empty. `addedCount` lines follow the block. */
+/** A text with the lines of `block` emptied, and `addedCount` placeholder lines inserted after the block. */
 interface ShortenedText {
   text: string
   block: Lines
   addedCount: number
 }
 
-/** Template actions represent the text that can still follow, so that rules do not report it as missing. */
+/**
+ * Empties the lines of a block. Inserts template actions as placeholders for text that the user may still type, so that
+ * rules do not report it as missing.
+ */
 function removeBlock(lines: readonly string[], block: Lines, openColumn: number): ShortenedText {
   const added = createContinuationLines(lines, block.from, openColumn)
   const emptied = lines.slice(0, block.to).map((line, i) => (isLineIn(i, block) ? '' : line))
   return { text: [...emptied, ...added, ...lines.slice(block.to)].join('\n'), block, addedCount: added.length }
 }
 
-/** The problems that the shortened text also has. */
-function* keepLasting(problems: readonly Problem[], shorten: () => ShortenedText, check: CheckText): Task<Problem[]> {
+/** Keeps the problems that also occur in the shortened text. */
+function* keepPersistentProblems(
+  problems: readonly Problem[],
+  shorten: () => ShortenedText,
+  check: CheckText,
+): Task<Problem[]> {
   if (problems.length === 0) return []
   const { text, block, addedCount } = shorten()
   const lasting = new Set((yield* check(text)).map(problem => identifyProblem(problem, block.to, addedCount)))
@@ -78,14 +86,14 @@ const findNextLine = (lines: readonly string[], { to }: Lines): string | undefin
 const isLineIn = (line: number, { from, to }: Lines): boolean => from <= line && line < to
 const isSyntaxError = ({ rule }: Problem): boolean => rule === 'yaml/syntax'
 
-/** The same key for a problem in a text that has `more` additional lines before line `to`. */
+/** Returns a key made of a problem's rule and position, compensating for `more` lines inserted before line `to`. */
 const identifyProblem = ({ rule, range: { start } }: Problem, to = 0, more = 0): string =>
   `${rule} ${start.line >= to + more ? start.line - more : start.line}:${start.character}`
 
 const isLineWithoutContent = (line: string): boolean => /^\s*(#|$)/.test(line)
 const indentOf = (line: string): number => line.length - line.trimStart().length
 
-/** A line and the deeper ones below it. */
+/** Returns the range of a line and the more deeply indented lines below it. */
 function findBlock(lines: readonly string[], from: number): Lines {
   const indent = indentOf(lines[from] ?? '')
   let to = from + 1
@@ -99,7 +107,7 @@ function findBlock(lines: readonly string[], from: number): Lines {
   return { from, to }
 }
 
-/** The outermost list item around a line, in the line's object: a rule, a subject. */
+/** Finds the outermost list item that contains a line within its object, such as a rule or a subject. */
 function findEnclosingItem(lines: readonly string[], line: number): Lines | undefined {
   let item: number | undefined
   for (const at of listEnclosingLines(lines, line)) {
@@ -111,7 +119,7 @@ function findEnclosingItem(lines: readonly string[], line: number): Lines | unde
   return item === undefined ? undefined : { ...findBlock(lines, item), from: item }
 }
 
-/** The line and the lines above that contain it, starting with the innermost. */
+/** Returns the line and its ancestors by indentation, innermost first. */
 function listEnclosingLines(lines: readonly string[], line: number): number[] {
   const around: number[] = []
   let indent = Number.POSITIVE_INFINITY
@@ -125,7 +133,7 @@ function listEnclosingLines(lines: readonly string[], line: number): number[] {
   return around
 }
 
-/** A template line for each column, from `open` on, at which the text around a line can continue. */
+/** Creates a "{{ more }}" placeholder line for each enclosing indentation level of at least `open` columns. */
 function createContinuationLines(lines: readonly string[], line: number, open: number): string[] {
   const columns = new Set([...listEnclosingLines(lines, line).map(at => indentOf(lines[at] ?? '')), 0])
   return [...columns].filter(column => column >= open).map(column => `${' '.repeat(column)}{{ more }}`)

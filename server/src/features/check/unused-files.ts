@@ -1,4 +1,7 @@
-/** A problem in a file that no cluster gets must not fail a check. Whoever opens or names the file still sees its real severity. */
+/**
+ * Lowers the severity of problems in files that are never applied, so that they do not fail a check. A user who opens
+ * the file or passes it as an argument still sees the real severity.
+ */
 import { analyzers } from '../../analyzers/index.ts'
 import type { Problem } from '../../api/problem.ts'
 import { createDisabledTest } from '../../workspace/disabled-files.ts'
@@ -11,7 +14,10 @@ export interface LoweredSeverity {
   note: string
 }
 
-/** undefined if the problem keeps its severity. */
+/**
+ * Returns the lower severity for a problem in an outdated or disabled file, or undefined if the problem keeps its
+ * severity.
+ */
 export function findLoweredSeverity({ severity, kind, uri }: Problem, snapshot: Snapshot): LoweredSeverity | undefined {
   if (kind === 'config' || (severity !== 'error' && severity !== 'warning')) return undefined
   if (snapshot.memo(createOlderCopyTest)(uri))
@@ -20,13 +26,16 @@ export function findLoweredSeverity({ severity, kind, uri }: Problem, snapshot: 
   return isInDisabledFile ? { severity: 'warning', note: 'No target applies this file.' } : undefined
 }
 
-/** Audit policies and the flags of kube-apiserver are not applied to a cluster, so they count wherever they are. */
+/**
+ * Checks whether an analyzer's objects are applied to a cluster. Audit policies and kube-apiserver flags are not, so
+ * their problems matter even if no target includes the file.
+ */
 function isAppliedToCluster(kind: string): boolean {
   const analyzer = analyzers.find(({ id }) => id === kind)
   return !analyzer || analyzer.storage !== undefined
 }
 
-/** Changes the problem in place, because a copy would compute its fixes. */
+/** Applies `findLoweredSeverity`. Mutates the problem, because copying it would trigger its lazy `fixes` getter. */
 export function lowerInUnusedFile(problem: Problem, snapshot: Snapshot): Problem {
   const lowered = findLoweredSeverity(problem, snapshot)
   return lowered

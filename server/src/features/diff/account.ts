@@ -1,8 +1,8 @@
 /**
- * "No change" is a proof, so each changed file has to be one of three things. It is part of a cluster that was compared. Or it
- * has no object that an answer reads, and no target reads it. Or it is listed here as not compared.
- *
- * Within a cluster, changed-gaps.ts lists what could not be built, and hidden-changes.ts what could not be enabled.
+ * Accounts for every changed file, because "No change" is a guarantee. Each file must either belong to a compared
+ * cluster, or be irrelevant to all queries and targets, or be listed here as not compared.
+ * Within a cluster, changed-gaps.ts lists the sources that could not be built, and hidden-changes.ts lists the template
+ * code that could not be enabled.
  */
 
 import { objectsOfDocument } from '../../analyzers/objects.ts'
@@ -24,7 +24,7 @@ import { findChangedFiles } from './changed-files.ts'
 
 export interface UnreadChange {
   uri: string
-  /** After "which": "is ignored by .whichrule.yaml". */
+  /** Completes the phrase "FILE, which ...", for example "is ignored by .whichrule.yaml". */
   reason: string
 }
 
@@ -34,8 +34,9 @@ export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
 })
 
 /**
- * Finds the changed files that no comparison has covered, so that "No change" is never said about them. `compared` are
- * the targets of all clusters that were compared. With a `target`, the user has asked for no others.
+ * Finds the changed files that no comparison covered, so that the diff never reports "No change" for them. `compared`
+ * has the targets of all compared clusters. If the user selected a `target`, being outside those targets is not
+ * reported.
  */
 export function findUnaccountedFiles(
   snapshots: Versions<Snapshot>,
@@ -71,8 +72,9 @@ export function findUnaccountedFiles(
 }
 
 /**
- * Why a changed file was not read as the real tools read it. To be fast, the reading searches texts for the words of the kinds
- * that it needs. This parses the whole file instead, and so does not share that blind spot.
+ * Returns a reason if Whichrule may have read a changed file differently than the real tools do. For speed, normal
+ * loading prefilters texts by searching for kind names. This function parses the whole file, so it catches objects that
+ * the prefilter misses.
  */
 function findReadingFault(file: SourceFile, snapshot: Snapshot): string | undefined {
   const { charts } = snapshot.project()
@@ -92,13 +94,19 @@ function findReadingFault(file: SourceFile, snapshot: Snapshot): string | undefi
   return hidden && `has ${formatKindAndName(hidden)} in a form that is not read`
 }
 
-/** A backslash counts as a separator, and the two forms of an accent are one. */
+/**
+ * Returns the paths that several files share after normalization, which treats backslashes as separators and unifies
+ * composed and decomposed accents.
+ */
 function listAmbiguousPaths({ files }: Snapshot): ReadonlySet<string> {
   const filesByPath = groupBy(files.values(), ({ path }) => path)
   return new Set([...filesByPath].flatMap(([path, sameFiles]) => (sameFiles.length > 1 ? path : [])))
 }
 
-/** An invalid template or kustomization is a gap. */
+/**
+ * Checks whether a manifest has YAML syntax errors. Chart files and kustomizations are excluded, because their errors
+ * are reported as gaps.
+ */
 function isInvalidManifest(file: SourceFile, { before, after }: Versions<Snapshot>): boolean {
   if (after.project().charts.isOfChart(file.path) || isKustomization(file.path)) return false
   const isManifest = [file, before.files.get(file.uri)].some(version => version?.objects().some(({ kind }) => kind))
@@ -107,7 +115,7 @@ function isInvalidManifest(file: SourceFile, { before, after }: Versions<Snapsho
   )
 }
 
-/** Whether a file changes an object that answers read. */
+/** Checks whether a file has a changed object that can affect queries. */
 function hasChangedObject(file: SourceFile, version: Version, snapshots: Versions<Snapshot>): boolean {
   const counterparts = snapshots[otherVersion(version)].files.get(file.uri)?.objects() ?? []
   return file
@@ -120,7 +128,8 @@ function hasChangedObject(file: SourceFile, version: Version, snapshots: Version
 }
 
 /**
- * Whether answers read objects of this kind. An audit policy is not among them, because it is compared wherever it is.
+ * Checks whether an object's kind can affect queries about a cluster. Audit policies are excluded, because they are
+ * compared independently of targets.
  */
 export function isReadByAnswers(object: KubernetesObject, { reader }: Snapshot): boolean {
   if (reader.policyOf(object)?.analyzer.storage || deployerKindOf(object)) return true

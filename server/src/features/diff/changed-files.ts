@@ -2,13 +2,13 @@ import { mapVersions, otherVersion, type Version, type Versions } from '../../ob
 import { createSnapshot, type Snapshot } from '../../workspace/snapshot.ts'
 import { isSameFile, type SourceFile } from '../../workspace/source-file.ts'
 
-/** The files of a version that the other one lacks or has with another content. */
+/** Returns the files of one version that are missing or different in the other version. */
 export function findChangedFiles(snapshots: Versions<Snapshot>, version: Version): SourceFile[] {
   const counterparts = snapshots[otherVersion(version)].files
   return [...snapshots[version].files.values()].filter(file => !isSameFile(file, counterparts.get(file.uri)))
 }
 
-/** Both versions without these unchanged files. Targets keep their names. */
+/** Removes the given unchanged files from both snapshots. Target names are preserved. */
 export function withoutFiles(snapshots: Versions<Snapshot>, leftOut: readonly SourceFile[]): Versions<Snapshot> {
   if (leftOut.length === 0) return snapshots
   const uris = new Set(leftOut.map(({ uri }) => uri))

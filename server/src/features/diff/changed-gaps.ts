@@ -1,4 +1,7 @@
-/** Changes that are not evaluated. Without them, a diff could say "No change" for a new version of a remote chart. */
+/**
+ * Reports changes to gaps (sources that could not be read or built). Otherwise a diff could say "No change" for a new
+ * version of a remote chart.
+ */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { DiffEntry } from '../../api/diff.ts'
@@ -27,15 +30,15 @@ export interface ChangedGap {
   target: string
   reason: string
   cause: Cause | undefined
-  /** The version that lacks objects because of it, while the other one may have them. */
+  /** The version in which the gap hides objects that the other version may have. */
   hidesIn?: Version | undefined
-  /** The namespace of the objects that it hides, if it is known. */
+  /** The namespace of the hidden objects, if known. */
   namespace?: string | undefined
   isError?: boolean
   needsDownload?: boolean
   dependency?: string
   passesDanger?: boolean
-  /** The other version also has the HelmRelease, Application or kustomization that it comes from. */
+  /** True if both versions have the HelmRelease, Application or kustomization that causes the gap. */
   isOfKeptSource?: boolean
 }
 
@@ -48,7 +51,7 @@ interface SameGaps {
   target: Target
 }
 
-/** The gaps that only one version has, or whose source has changed. */
+/** Finds the gaps that exist in only one version, or whose source has changed. */
 export function findChangedGaps(
   snapshots: Versions<Snapshot>,
   pair: Versions<readonly Target[]>,
@@ -69,10 +72,7 @@ interface Comparison {
   changes: ObjectChanges
 }
 
-/**
- * Describes a gap that a change touches, so that the diff can say what it did not compare, and whether a download would
- * help.
- */
+/** Builds the "not compared" entry for a changed gap, including whether a download would resolve it. */
 function describeGap(
   version: Version,
   { first: gap, target }: SameGaps,
@@ -89,11 +89,11 @@ function describeGap(
   }
 }
 
-/** A gap that only one version has. It is an error if the change breaks a build. */
+/** Describes a gap that exists in only one version. It is marked as an error if the change breaks a build. */
 function describeOneSidedGap(version: Version, same: SameGaps, comparison: Comparison): ChangedGap {
   const { cause, object } = same.first
   const [template, remote] = [failedTemplateOf(same.first), remoteSourceOf(same.first)]
-  // A template can fail only because a dependency is missing, which is not the fault of the change.
+  // A missing dependency can be the only reason why a template fails, and that is not the change's fault.
   const lacksDependency = template !== undefined && same.target.gaps.some(gap => gap.cause.type === 'dependency')
   const isFailure = isBuildError(same.first) || cause.type === 'missing'
   const hidesObjects = isFailure || cause.type === 'dependency' || remote !== undefined
@@ -109,8 +109,8 @@ function describeOneSidedGap(version: Version, same: SameGaps, comparison: Compa
 }
 
 /**
- * Describes how a gap has changed. A gap that both versions have is compared by its inputs, or else by the text of its
- * source.
+ * Describes how a gap that exists in both versions has changed, or returns []. Compares its inputs (such as chart
+ * version and values) if known, and otherwise its source text.
  */
 function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison): ChangedGap[] {
   const { snapshots, changes } = comparison
@@ -123,7 +123,7 @@ function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison):
   }
   const details = describeInputs(before.inputs, after.inputs)
   if (details === undefined) return []
-  // An object that is gone from the files can have moved into the values.
+  // An object that was removed from the files may have moved into the values.
   return [
     {
       ...describeGap('after', after, `: ${details}`, comparison),
@@ -133,10 +133,7 @@ function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison):
   ]
 }
 
-/**
- * Groups the gaps of one version by their ids. Their inputs then show whether they
- * changed.
- */
+/** Groups one version's gaps by ID, and collects their inputs for comparison with the other version. */
 function groupGapsById(targets: readonly Target[], snapshot: Snapshot): Map<string, SameGaps> {
   const gaps = targets.flatMap(target =>
     [...new Set([...target.gaps, ...listAllGaps(target, snapshot, object => isReadByAnswers(object, snapshot))])].map(
@@ -153,20 +150,24 @@ function groupGapsById(targets: readonly Target[], snapshot: Snapshot): Map<stri
   return byId
 }
 
+/** Checks whether the object or the files that cause a gap have changed. */
 function hasChangedSource(
   version: Version,
   { object, cause }: Gap,
   snapshots: Versions<Snapshot>,
   changes: ObjectChanges,
 ): boolean {
-  // A kustomization is not among the objects of the cluster.
+  // A kustomization is not a cluster object and has no counterpart, so its file is compared instead.
   const isPaired = object !== undefined && changes.counterpart(version, object) !== undefined
   const sources = cause.type === 'unsupported' ? (cause.paths ?? []) : []
   const paths = [...sources, ...(object && !isPaired ? [resolvePath(object.uri)] : [])]
   return (isPaired && changes.isChanged(version, object)) || paths.some(path => !isFileUnchanged(path, snapshots))
 }
 
-/** "version 1.0.0 → 2.0.0; rbac.create and replicas changed"; undefined if they are the same. */
+/**
+ * Summarizes changed inputs, as in "version 1.0.0 → 2.0.0; rbac.create and replicas changed". Returns undefined if
+ * nothing changed.
+ */
 function describeInputs(before: readonly GapInput[], after: readonly GapInput[]): string | undefined {
   const keys = findChangedInputKeys(before, after)
   if (keys.length === 0) return undefined
@@ -184,7 +185,10 @@ function formatVersions(inputs: readonly GapInput[]): string {
   return [...new Set(versions)].map(version => version.replace(/^(sha256:.{12}).*/, '$1') || 'newest').join(' and ')
 }
 
-/** A note on changed policies that no entry point of Flux or Argo CD reaches, if the repository has any. */
+/**
+ * Returns a note about changed policies that no Flux or Argo CD entry point reaches. Returns [] if the repository has
+ * no entry points.
+ */
 export function* describeUndeployedChanges(snapshots: Versions<Snapshot>): Task<string[]> {
   const { after } = snapshots
   const deployed = (yield* after.targets()).built.filter(isEnabled).filter(isEntryPoint)
@@ -197,8 +201,8 @@ export function* describeUndeployedChanges(snapshots: Versions<Snapshot>): Task<
 }
 
 /**
- * Whether an entry only shows that one version of a chart is in the cache, and the other one is not. The gap says so in one
- * line, while each object of the chart would look added or removed.
+ * Checks whether a diff entry only exists because just one version of a remote chart is in the download cache. Every
+ * object of the chart would look added or removed, so the gap is reported instead.
  */
 export function isOfHalfDownloadedChart(
   { version, object }: Cause,
@@ -214,10 +218,7 @@ export function isOfHalfDownloadedChart(
   )
 }
 
-/**
- * Marks an entry as uncertain if a build fails. An object that only one version has may be in the part of the other one
- * that cannot be built.
- */
+/** Marks an entry as uncertain if its object exists in only one version, and a gap in the other version may hide it. */
 export function withBuildFailures<Entry extends DiffEntry>(
   entry: Entry,
   cause: Cause,

@@ -1,6 +1,6 @@
 /**
- * A source that gets another address or branch hands its objects to whoever controls that. No file shows what they will be,
- * and a download only shows what a server sent once.
+ * Reports sources whose URL or branch changed. The owner of the new location controls the deployed objects. The
+ * repository does not show those objects, and a download only shows what the server returned once.
  */
 
 import type { NotCompared } from '../../api/diff.ts'
@@ -23,7 +23,10 @@ export interface ChangedObjectReason {
   reason: string
 }
 
-/** The objects of Flux and Argo CD in one cluster that read from a new place. A gap that shows the same is not repeated. */
+/**
+ * Finds a cluster's Flux and Argo CD objects that pull from a new address or revision. Skips addresses that a gap
+ * already reports.
+ */
 export function findChangedAddresses(
   objects: Versions<readonly KubernetesObject[]>,
   changes: ObjectChanges,
@@ -45,7 +48,10 @@ export function findChangedAddresses(
   })
 }
 
-/** Another tag or commit of a known address is compared if it was downloaded. */
+/**
+ * Checks whether a source must be reported as new. A new tag or commit of a known address is exempt if it was
+ * downloaded, because it can then be compared.
+ */
 function isUnseen({ address, revision, remote }: SourceAddress, known: readonly SourceAddress[], snapshot: Snapshot) {
   const withAddress = known.filter(source => withoutGitSuffix(source.address) === withoutGitSuffix(address))
   if (withAddress.some(source => source.revision === revision)) return false
@@ -75,8 +81,8 @@ const formatAddress = ({ address, revision }: SourceAddress): string =>
   `${hideCredentials(address)}${revision === '' ? '' : ` at ${revision}`}`
 
 /**
- * The new addresses in kustomizations, and the changed dependencies of charts, that no gap has `listed`: they were
- * downloaded, or another chart of these files stands in for them.
+ * Finds new remote URLs in kustomizations and changed chart dependencies that are not already `listed` as gaps. They
+ * have no gap because they were downloaded, or because a local chart substitutes for them.
  */
 export function findChangedRemotes(snapshots: Versions<Snapshot>, listed: readonly NotCompared[]): NotCompared[] {
   const { nameOf } = snapshots.after
@@ -96,7 +102,10 @@ export function findChangedRemotes(snapshots: Versions<Snapshot>, listed: readon
   })
 }
 
-/** The URLs that a kustomization gets downloaded files from, and that no earlier one at its place had. */
+/**
+ * Returns a kustomization's downloaded URLs that its old version did not have. A new kustomization is compared with all
+ * old kustomizations.
+ */
 function listNewUrls(path: string, { before, after }: Versions<Snapshot>): string[] {
   const folder = resolvePath(path, '..')
   const kustomization = after.project().kustomizationAt(folder)
@@ -114,7 +123,7 @@ const listKustomizations = ({ files, project }: Snapshot): Kustomization[] =>
     ({ path }) => (isKustomization(path) && project().kustomizationAt(resolvePath(path, '..'))) || [],
   )
 
-/** Each URL is without its revision. */
+/** Lists a kustomization's remote resources and charts, with credentials and revisions stripped from the URLs. */
 const listRemotes = (kustomization: Kustomization) =>
   [
     ...kustomization.remote.map(remoteSourceOf),
@@ -125,7 +134,10 @@ const listRemotes = (kustomization: Kustomization) =>
       : [],
   )
 
-/** A new version is compared if exactly that version is packaged or was downloaded. A new server never is. */
+/**
+ * Returns a chart's changed dependencies that must be reported. A new version is exempt if exactly that version is
+ * vendored or downloaded. A new repository URL is always reported.
+ */
 function listNewDependencies(folder: string, { before, after }: Versions<Snapshot>): RemoteDependency[] {
   const [oldChart, chart] = [before, after].map(({ project }) => project().charts.at(folder))
   const earlierCharts = oldChart

@@ -17,30 +17,30 @@ import { selectTargets } from '../../workspace/target-selection/clusters.ts'
 export interface ClusterPair extends Versions<readonly Target[]>, Partial<Pick<Compared, 'except'>> {
   /** The optional parts that are enabled. */
   parts?: readonly string[]
-  /** The one that objects without a namespace are applied to. */
+  /** The namespace for objects that do not specify a namespace. */
   namespace?: string
 }
 
 type Sets = readonly (readonly Target[])[]
 
 /**
- * Matches the clusters of both versions. Each pair is one cluster before and after the change. Every target that is
- * asked is in at least one pair.
+ * Pairs each cluster before the change with its counterpart after the change. Every selected target is in at least one
+ * pair.
  */
 export function* pairClusters(
   snapshots: Versions<Snapshot>,
   options: ExplainOptions,
 ): Task<Versions<readonly Target[]>[]> {
   const sets = {
-    before: yield* setsIn('before', snapshots, options),
-    after: yield* setsIn('after', snapshots, options),
+    before: yield* listClustersOfVersion('before', snapshots, options),
+    after: yield* listClustersOfVersion('after', snapshots, options),
   }
   const byPath = mapVersions(version => new Map(sets[version].flat().map(target => [keyOf(target), target])))
   const counterparts = (version: Version, set: readonly Target[]) =>
     set.flatMap(target => byPath[otherVersion(version)].get(keyOf(target)) ?? [])
   const isRemoved = (target: Target) => !byPath.after.has(keyOf(target))
   const withRemoved = sets.before.filter(set => set.some(isRemoved))
-  // Objects can move between folders, and a folder can be renamed.
+  // Match removed targets by similarity, because objects can move between folders and folders can be renamed.
   const pairs = sets.after.map(after => {
     const like = withRemoved.length > 0 ? mostSimilar(after, sets.before) : []
     return { before: [...counterparts('after', after), ...like.filter(isRemoved)], after }
@@ -53,8 +53,9 @@ export function* pairClusters(
 }
 
 /**
- * A change can end the conflict between two alternatives, so that they share a cluster afterwards. In the old version of that
- * cluster, the objects of one hide those of the other. So the cluster in which a changed target used to be is compared too.
+ * Finds old clusters that need an extra comparison because the change merged them. If a change resolves a conflict
+ * between two alternative targets, they share a cluster afterwards. On the "before" side of that pair, one target's
+ * objects would shadow the other's, so the changed target's original cluster is also compared.
  */
 function findMergedClusters(oldClusters: Sets, pairs: readonly ClusterPair[]): Sets {
   const changes = pairs.flatMap(({ before, after }) => {
@@ -75,7 +76,7 @@ const titlesIn = memoizeByObject(({ resources }: Target) =>
   resources.map(({ object }) => object.memo(formatKindAndName)),
 )
 
-/** The set that has the most targets and objects in common with this one; none if no set has any. */
+/** Returns the set that shares the most targets and object names with `set`, or [] if there is no overlap. */
 function mostSimilar(set: readonly Target[], sets: Sets): readonly Target[] {
   const namesIn = (targets: readonly Target[]) => targets.flatMap(target => [keyOf(target), ...titlesIn(target)])
   const names = new Set(namesIn(set))
@@ -84,17 +85,17 @@ function mostSimilar(set: readonly Target[], sets: Sets): readonly Target[] {
 }
 
 /**
- * The clusters of one version. A chart that the user has not named starts a cluster if one of its files has changed.
- * joined-pairs.ts adds what is relevant to each.
+ * Returns the clusters of one version. A chart that the user did not select forms a cluster only if one of its files
+ * changed. joined-pairs.ts later adds related targets to each cluster.
  */
-function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: ExplainOptions): Task<Sets> {
+function* listClustersOfVersion(version: Version, snapshots: Versions<Snapshot>, options: ExplainOptions): Task<Sets> {
   const snapshot = snapshots[version]
   const { charts, grouped } = yield* snapshot.targets()
   if (options.target !== undefined || charts.some(({ isNamed }) => isNamed)) {
     const { clusters, selected } = yield* selectTargets(snapshot, { participants: [] }, options)
     const groups = clusters.map(({ targets }) => targets)
     if (options.target === undefined) return groups
-    // A chart is a cluster of its own, as it is without a selection.
+    // A selected chart forms its own cluster, just like a discovered chart.
     return selected.some(isChart) || selected.length === 0 ? selected.map(target => [target]) : groups
   }
   const others = (yield* snapshots[otherVersion(version)].targets()).charts

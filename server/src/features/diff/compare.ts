@@ -38,7 +38,7 @@ import type { DiffSettings } from './settings.ts'
 import type { StandalonePair } from './standalone-pairs.ts'
 import { findUnusedDeployerFields } from './unused-fields.ts'
 
-/** With the number of policies that kube-apiserver rejects after the change. */
+/** A cluster's diff. `rejectedCount` is the number of policies that kube-apiserver rejects after the change. */
 export type ClusterDiff = Partial<Diff> & { rejectedCount: number }
 
 /**
@@ -83,7 +83,8 @@ export function* diffCluster(
     entries
       .filter(draft => !isHidden(draft))
       .map(draft => withBuildFailures(toEntry(draft), draft.causes[0], gaps, changes))
-  // If only the new version of a chart is downloaded, the old version looks like a removed source, and stands for the hidden entries.
+  // If only the new version of a chart is downloaded, the old version's gap looks like a harmless removal. But it
+  // replaces the hidden entries, so it must fail the danger check.
   const hidesEntries = drafts.some(({ permissions = [], connections = [] }) =>
     [...permissions, ...connections].some(isHidden),
   )
@@ -121,8 +122,8 @@ const toNotCompared = (
 })
 
 /**
- * The analyzers whose answers can have changed. A changed binding cannot change a connection, and comparing all
- * connections of a large cluster takes seconds.
+ * Returns the analyzers whose results may have changed. This is an optimization: a changed binding cannot affect
+ * connections, and comparing all connections of a large cluster takes seconds.
  */
 function affectedAnalyzers(clusters: Versions<ChosenCluster>, { reader }: Snapshot): readonly Analyzer[] {
   const gaps = mapVersions(version =>
@@ -145,8 +146,8 @@ function affectedAnalyzers(clusters: Versions<ChosenCluster>, { reader }: Snapsh
 }
 
 /**
- * Runs one analyzer's diff on the policies that kube-apiserver accepts in each version. Also returns those that it now
- * rejects.
+ * Runs one analyzer's diff on the policies that kube-apiserver accepts in each version. Also returns the policies that
+ * it rejects after the change.
  */
 function* compareWithAnalyzer(
   analyzer: Analyzer,
@@ -168,8 +169,8 @@ function* compareWithAnalyzer(
 }
 
 /**
- * Adds to the `plain` diff of a cluster the changes in disabled templates and files. They are compared with values that enable
- * them.
+ * Extends a cluster's `plain` diff with the changes in disabled templates and files, by comparing again with them
+ * enabled.
  */
 export function* addDisabledChanges(
   snapshots: Versions<Snapshot>,
@@ -196,8 +197,8 @@ export function* addDisabledChanges(
 }
 
 /**
- * Compares a cluster, and again with the other targets that its changes concern. They may not be applied, so they
- * only add entries, and never hide one.
+ * Compares a cluster alone, and again together with the other targets that its changes affect. Those targets may not be
+ * deployed, so they can add entries but never remove any.
  */
 export function* diffWithJoined(
   snapshots: Versions<Snapshot>,
@@ -215,7 +216,10 @@ export function* diffWithJoined(
   return { ...diff, rejectedCount: alone.rejectedCount }
 }
 
-/** A template that prints its values as they are needs real ones. The entries would only be about those that were made up. */
+/**
+ * Checks whether generated values cause new build errors or rejected policies. A template that outputs its values
+ * verbatim needs real values, so the diff would only reflect the placeholders.
+ */
 function isBrokenByValues(toggled: ClusterDiff, plain: ClusterDiff): boolean {
   const errorsIn = ({ notCompared = [] }: ClusterDiff) => notCompared.filter(({ isError }) => isError).length
   return toggled.rejectedCount > plain.rejectedCount || errorsIn(toggled) > errorsIn(plain)

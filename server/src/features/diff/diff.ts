@@ -25,8 +25,8 @@ import { findUnusedKustomizationFields } from './unused-fields.ts'
 import { pairUnchangedValuesFiles } from './values-files.ts'
 
 /**
- * What a change opens and closes. It is fastest if `before` is made from `after`, or the other way around, because they
- * then share all that is unchanged.
+ * Computes the access that a change opens and closes. It is fastest if one snapshot is derived from the other, because
+ * they then share cached results for unchanged files.
  */
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const snapshots = mapVersions(version => snapshotForTarget(given[version], settings))
@@ -59,9 +59,9 @@ export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSet
   ])
 }
 
-/** The diff of an edit, apart from the requests that it is meant to allow. */
+/** The diff of an `allow` edit, excluding the requests that the edit is meant to allow. */
 export interface EditDiff {
-  /** The changes with the files' own values. */
+  /** The changes with the chart values as configured. */
   enabled: Diff
   /** The part of `enabled` in the clusters of the requests. */
   inAsked: Diff
@@ -69,7 +69,10 @@ export interface EditDiff {
   complete(): Task<Diff>
 }
 
-/** Compares the files before and after an edit. `asked` are the clusters of the requests in `except`, as the query resolves them. */
+/**
+ * Compares the files before and after an edit. `except` has the requests that the edit is meant to allow, and `asked`
+ * has the clusters that target selection chose for them.
+ */
 export function* diffEdit(
   snapshots: Versions<Snapshot>,
   asked: readonly ClusterPair[],
@@ -103,7 +106,10 @@ function* comparePlan(snapshots: Versions<Snapshot>, { pairs, changed }: DiffPla
   return { enabled: compared.map(({ diff }) => diff), complete }
 }
 
-/** What the changed charts do with their unchanged values files, as far as the `known` diff does not have it. */
+/**
+ * Diffs the changed charts with each of their unchanged values files, and returns the entries that are not already in
+ * `known`.
+ */
 function* diffWithValuesFiles(
   snapshots: Versions<Snapshot>,
   changed: readonly ClusterPair[],

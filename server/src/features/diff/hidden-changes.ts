@@ -1,4 +1,4 @@
-/** The default values of a chart can hide a change, and so can a kustomization that leaves a file out. */
+/** Finds changes that are hidden by a chart's default values or by a kustomization that omits a file. */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { NotCompared } from '../../api/diff.ts'
@@ -22,11 +22,11 @@ import { type ClusterPair, isFileUnchanged } from './cluster-pairs.ts'
 import type { ChartVariant } from './invented-values.ts'
 import { findPathInOtherVersion } from './moved-charts.ts'
 
-/** A cluster in both versions, with something enabled. */
+/** A cluster pair with extra chart values or optional parts enabled. */
 export interface ToggledPair extends ClusterPair {
-  /** What its entries depend on: "whether vault.enabled=true is set". */
+  /** The condition that the pair's diff entries depend on, such as "whether vault.enabled=true is set". */
   condition: string
-  /** The first changed line of a chart that its values are for. */
+  /** The first changed template line that the extra values enable. */
   place?: ChangedLine | undefined
   /** Missing if the pair is for optional parts of a kustomization. */
   variant?: ChartVariant
@@ -63,8 +63,8 @@ export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterP
 }
 
 /**
- * Finds the values that run the changed lines of a chart. Removed lines are only in the old version, so both versions are
- * searched.
+ * Searches for values that make a chart execute its changed template lines, and renders the chart with them. Both
+ * versions are searched, because removed lines only exist in the old version.
  */
 function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVariant['charts']): Task<HiddenChanges> {
   const { nameOf } = snapshots.after
@@ -103,10 +103,13 @@ function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVa
 const MISS_REASONS: Record<MissCause, string> = {
   cluster: 'which depends on the cluster, the release or a random value',
   failure: "which cannot be rendered with the chart's own values",
-  values: 'for which no values were found that switch it on',
+  values: 'for which no values were found that enable it',
 }
 
-/** One line is enough to point to a file. A cause that fails the check wins over a cause that passes it. */
+/**
+ * Returns one unreached line per file, which is enough to point the user to the file. A cause that fails the danger
+ * check takes precedence.
+ */
 function listFirstMissOfEachFile(coverages: readonly ChangeCoverage[]): ChangeCoverage['missed'] {
   const missed = coverages
     .flatMap(coverage => coverage.missed)
@@ -114,7 +117,7 @@ function listFirstMissOfEachFile(coverages: readonly ChangeCoverage[]): ChangeCo
   return distinctBy(missed, ({ targetStatement }) => targetStatement.file.path)
 }
 
-/** Both versions of a chart often need the same values, which are then compared once. */
+/** Deduplicates variants, because both versions of a chart often need the same values. */
 function mergeVariants(variants: readonly ReleaseVariant[]): ReleaseVariant[] {
   const keyOf = ({ set, isUpgrade }: ReleaseVariant) => [isUpgrade, ...set.toSorted()].join()
   const enabling = new Set(variants.filter(({ enablesTarget }) => enablesTarget).map(keyOf))
@@ -136,21 +139,24 @@ function* renderVariant(
   return { before, after, parts, condition: describeCondition(values), variant: { charts, values } }
 }
 
-/** "whether vault.enabled=true is set and the release is an upgrade" */
+/** Formats a variant as a condition, such as "whether vault.enabled=true is set and the release is an upgrade". */
 function describeCondition({ set, isUpgrade }: ReleaseVariant): string {
   const ofValues = set.length > 0 ? [`${listAnd(set)} ${set.length > 1 ? 'are' : 'is'} set`] : []
   return `whether ${[...ofValues, ...(isUpgrade ? ['the release is an upgrade'] : [])].join(' and ')}`
 }
 
-/** Counted from 1. The span of a text starts with the line break before it, which is skipped. */
+/**
+ * Returns the 1-based line of a span's first non-whitespace character. A template's text node starts with the preceding
+ * line break.
+ */
 function findFirstLine(text: string, { start, end }: Span): number {
   const offset = start + Math.max(text.slice(start, end).search(/\S/), 0)
   return lineAt(lineStartsOf(text), offset) + 1
 }
 
 /**
- * Lists the disabled dependencies of a chart whose version has changed. A dependency that the values disable is
- * not a gap. But whoever switches it on gets the new version, so it is not compared.
+ * Lists a chart's disabled remote dependencies that are new or have a new version. A disabled dependency is not a gap,
+ * but anyone who enables it gets the new version, so it is reported as not compared.
  */
 function describeChangedDependencies({
   before,
@@ -171,8 +177,8 @@ function describeChangedDependencies({
 }
 
 /**
- * The further clusters to compare, with changed optional parts enabled. A file next to a kustomization can be
- * applied by hand, and a component or a comment can be taken in later.
+ * Returns an extra pair with the changed optional parts enabled. These matter because a file next to a kustomization
+ * can be applied manually, and an unused component or commented-out resource can be included later.
  */
 function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): ToggledPair[] {
   const parts = findChangedOptionalParts(snapshots, pair)
@@ -182,7 +188,10 @@ function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): To
   return [{ ...pair, parts, condition }]
 }
 
-/** Values and downloads can change what a chart prints, so there the output counts, and not the file. */
+/**
+ * Returns the optional parts that contain a changed, relevant object. For Helm output, the rendered text is also
+ * compared, because values and downloads can change it while the template stays the same.
+ */
 function findChangedOptionalParts(snapshots: Versions<Snapshot>, pair: Versions<readonly Target[]>): string[] {
   const resources = mapVersions(version =>
     pair[version].flatMap(target => target.resources).filter(({ optional }) => optional !== undefined),

@@ -1,6 +1,7 @@
 /**
- * To compare a disabled block of a chart, the diff invents values that enable it. This file decides whether such values stand for
- * existing users of the chart. If they do not, their effects are reported, but pass `--fail-on danger`.
+ * To compare a disabled block of a chart, the diff invents values that enable it. This file decides whether existing
+ * users of the chart may already set those values. If not, the effects are opt-in: they are reported, but pass
+ * `--fail-on danger`.
  */
 
 import type { Diff, DiffEntry } from '../../api/diff.ts'
@@ -22,16 +23,16 @@ import { nodeAt } from '../../yaml/locate.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { listMappings, listScalarTexts } from '../../yaml/walk.ts'
 
-/** Both versions of a chart, and the further values that they are compared with. */
+/** Both versions of a chart, and the extra values to render them with. */
 export interface ChartVariant {
-  /** Rendered without these values. `before` is undefined for a new chart. */
+  /** The charts as rendered without the extra values. `before` is undefined for a new chart. */
   charts: { before: ChartTarget | undefined; after: ChartTarget }
   values: ReleaseVariant
 }
 
 /**
- * Marks the effects of invented values as passing. They stay as they are if files set all the values, or if the values are an
- * existing switch that now enables something dangerous.
+ * Marks the effects of invented values as opt-in, so that they pass `--fail-on danger`. Effects are not marked if files
+ * in the repository set all the values, or if an existing toggle now enables something dangerous.
  */
 export function* markOptInEffects(effects: Diff, variant: ChartVariant, snapshot: Snapshot): Task<Diff> {
   const entries = [...effects.permissions, ...effects.connections, ...effects.drivers]
@@ -52,7 +53,10 @@ export function* markOptInEffects(effects: Diff, variant: ChartVariant, snapshot
   }
 }
 
-/** A version reads a value if its output differs without that value. */
+/**
+ * Checks whether both chart versions use every invented value. A version uses a value if omitting it changes the
+ * output.
+ */
 function* areReadByBothVersions(invented: readonly string[], { charts, values }: ChartVariant): Task<boolean> {
   if (!charts.before) return false
   for (const chart of [charts.before, charts.after]) {
@@ -72,8 +76,8 @@ const mayHaveKeys = prefilter((file: SourceFile, keys: readonly (string | number
 )
 
 /**
- * Whether a YAML file has the keys and the value of an assignment, at any depth. That finds the values in a helmfile, or in
- * a HelmRelease that no entry point reaches, without knowing these formats.
+ * Checks whether any YAML file contains an assignment's key path and value, at any depth. This heuristic finds values
+ * in a helmfile or an unreferenced HelmRelease without knowing those formats.
  */
 function isSetInFiles({ path, text }: ReleaseVariant['assignments'][number], { files }: Snapshot): boolean {
   const keys = splitSetPath(path)
@@ -83,14 +87,17 @@ function isSetInFiles({ path, text }: ReleaseVariant['assignments'][number], { f
     .some(({ document }) => listMappings(document.root).some(mapping => hasValue(nodeAt(mapping, keys), text)))
 }
 
-/** `text` is in the syntax of --set, where "{a}" is a list. */
+/** Checks whether a node has the value `text`, given in --set syntax, where "{a}" is a list. */
 function hasValue(node: Node | undefined, text: string): boolean {
   const resolved = deref(node)
   if (resolved?.type === 'sequence') return listScalarTexts(resolved).some(item => `{${item}}` === text)
   return resolved?.type === 'scalar' && String(resolved.value) === text
 }
 
-/** Whether a network policy prints a placeholder that was invented for a label. Its connections then concern no real pods. */
+/**
+ * Checks whether a rendered network policy contains an invented placeholder value, such as a label. Its connections
+ * then involve no real pods.
+ */
 export function printsInventedLabel(releases: readonly Target[], { values }: ChartVariant): boolean {
   return (
     values.isMadeUp &&

@@ -1,6 +1,6 @@
 /**
- * A question joins the targets that its answer reads, and so does a diff. A chart's ClusterRole gains a permission,
- * and a plain file binds it: neither shows the gain alone.
+ * Combines a changed cluster with related targets, as queries do. For example, if a chart's ClusterRole gains a
+ * permission and a plain file binds the role, neither target shows the gain alone.
  */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
@@ -23,7 +23,10 @@ import { isOnlyBoundIn, without } from '../../workspace/target-selection/rank.ts
 import { findRelated } from '../../workspace/target-selection/related.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 
-/** The cluster of a pair again, with the other targets that are relevant to its changes. Those that conflict get a pair each. */
+/**
+ * Extends a pair with the other targets that are relevant to its changes. Targets that conflict with each other go into
+ * separate pairs.
+ */
 export function* findJoinedPairs(
   snapshots: Versions<Snapshot>,
   pair: ClusterPair,
@@ -59,7 +62,10 @@ export function* findJoinedPairs(
 const listObjects = (targets: readonly Target[]): DeployedObject[] =>
   targets.flatMap(target => appliedObjects(target).map(object => ({ object, target })))
 
-/** Both versions of each object that differs. A workload only counts if policies can see the difference. */
+/**
+ * Returns both versions of each changed object. A workload only counts as changed if the difference is visible to
+ * policies.
+ */
 function listChangedObjects(pair: ClusterPair): DeployedObject[] {
   const parts = pair.parts ?? []
   const objects = mapVersions(version => {
@@ -76,7 +82,7 @@ function listChangedObjects(pair: ClusterPair): DeployedObject[] {
   )
 }
 
-/** The built targets and the releases of charts that are not in the pair, and that have a relevant object. */
+/** Finds the built targets and chart releases outside the pair that have an object relevant to the changes. */
 function* findRelatedToChanges(
   snapshot: Snapshot,
   pair: ClusterPair,
@@ -108,14 +114,14 @@ function* findRelatedToChanges(
 const findWrittenNamespace = (objects: readonly DeployedObject[]): string | undefined =>
   objects.map(({ object, target }) => findDeployedNamespace(object, target)).find(name => name !== ANYWHERE)
 
-/** Installs the charts next to the objects that they join. */
+/** Renders charts that have no namespace of their own in the namespace of the objects that they are joined with. */
 const placeCharts = (targets: readonly Target[], namespace: string | undefined): Task<Target[]> =>
   mapTask(targets, function* (target) {
     const canMove = namespace !== undefined && isChart(target) && !target.hasOwnNamespace
     return canMove ? yield* target.inNamespace(namespace) : target
   })
 
-/** The same targets in another version of the files, as far as it has them. */
+/** Returns the matching targets in another snapshot, skipping targets that do not exist there. */
 function* findCounterparts(snapshot: Snapshot, targets: readonly Target[], options: ExplainOptions): Task<Target[]> {
   const { built, charts } = yield* snapshot.targets()
   const deployLike = function* ({ path, namespace }: ChartTarget) {

@@ -15,7 +15,10 @@ import type { ChosenCluster } from '../../workspace/target-selection/chosen-clus
 import { displayText } from '../../yaml/placeholder.ts'
 import type { DiffSettings } from './settings.ts'
 
-/** Gives drafts their targets and ranges. */
+/**
+ * Creates functions that add target names and source ranges to draft entries. `assumptions` covers the targets that
+ * have been used so far.
+ */
 export function createPlacer(
   snapshots: Versions<Snapshot>,
   candidates: Versions<ChosenCluster>,
@@ -38,7 +41,10 @@ export function createPlacer(
   return { ...createLocator(targetOf, settings), targetOf, assumptions }
 }
 
-/** Turns the causes of a change into places in files. A removed object is located in the old version of its file. */
+/**
+ * Creates functions that map the causes of a change to source locations. A removed object is located in the old version
+ * of its file.
+ */
 export function createLocator(targetOf: (object: KubernetesObject) => string, { locate }: DiffSettings) {
   const locationOf = memoize((cause: Cause): DiffLocation => {
     const { object, at } = findWrittenPlace(cause.object, cause.at)

@@ -16,7 +16,7 @@ export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
   }
 }
 
-/** Clusters have targets in common. */
+/** Removes the duplicates that arise when clusters share targets. */
 const removeDuplicates = <T>(entries: readonly T[]): T[] => [
   ...new Map(entries.map(entry => [JSON.stringify(entry), entry])).values(),
 ]
@@ -24,7 +24,10 @@ const removeDuplicates = <T>(entries: readonly T[]): T[] => [
 const dangerFirst = <T extends DiffEntry>(entries: readonly T[]): T[] =>
   entries.toSorted((a, b) => Number(b.danger !== undefined) - Number(a.danger !== undefined))
 
-/** A new workload is listed once, and not again for each value that changes one of its ports. */
+/**
+ * Returns a deduplication key for an entry's effect. An added or removed workload is keyed by name, so that it is not
+ * listed again for each chart value that changes its ports.
+ */
 function serializeEffect(entry: DiffEntry | ConnectionChange): string {
   if ('workload' in entry && entry.workload) return JSON.stringify([entry.from.name, entry.workload.change])
   const { target, location, relatedLocations, dependsOn, optInValues, ...effect } = entry
@@ -34,8 +37,9 @@ function serializeEffect(entry: DiffEntry | ConnectionChange): string {
 const listEntries = (diff: Diff): DiffEntry[] => [...diff.permissions, ...diff.connections, ...diff.drivers]
 
 /**
- * The entries that a further comparison adds to a diff. They depend on `conditions`. A known entry that passes the check never
- * hides an entry that fails it; `withoutRepeatedOptIns` removes these duplicates at the end.
+ * Returns the entries of `diff` that are not in `known`, marked as depending on `conditions`. A known entry that passes
+ * the danger check never hides an entry that fails it. `withoutRepeatedOptIns` removes the resulting duplicates at the
+ * end.
  */
 export function keepNewEntries(diff: Diff, known: Diff, conditions: readonly string[]): Partial<Diff> {
   const notCompared = diff.notCompared.filter(
@@ -61,7 +65,9 @@ export function keepNewEntries(diff: Diff, known: Diff, conditions: readonly str
   }
 }
 
-/** Removes the entries of invented values whose effect an earlier entry, or an entry of real values, has too. */
+/**
+ * Removes opt-in entries (caused by invented values) that duplicate an earlier entry or an entry caused by real values.
+ */
 export function withoutRepeatedOptIns(diff: Diff): Diff {
   const withoutRepeats = <Entry extends DiffEntry>(entries: readonly Entry[]) => {
     const realFirst = entries.toSorted(

@@ -4,7 +4,7 @@ import { mapVersions, otherVersion, type Version, type Versions } from '../../ob
 import { isInsideFolder } from '../../workspace/gitops/repository.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-/** The path that a file or folder of one version has in the other. */
+/** Maps a path to the other version, following a chart folder that was renamed. Charts are matched by name. */
 export function findPathInOtherVersion(path: string, version: Version, snapshots: Versions<Snapshot>): string {
   const charts = mapVersions(side => snapshots[side].project().charts)
   const listMoved = (side: Version) =>

@@ -1,6 +1,6 @@
 /**
- * A Role or a RoleBinding only has an effect in its namespace. If nothing else has changed, the plain files of the other
- * namespaces need not be parsed. A platform can keep thousands of namespaces in one repository.
+ * An optimization for repositories with thousands of namespaces. Roles and RoleBindings only affect their own
+ * namespace, so if nothing else has changed, the plain files of other namespaces need not be parsed.
  */
 
 import type { DiffOptions } from '../../api/diff.ts'
@@ -17,8 +17,8 @@ import type { SourceFile } from '../../workspace/source-file.ts'
 import { findChangedFiles, withoutFiles } from './changed-files.ts'
 
 /**
- * Leaves out the files of namespaces without a change, to save work. Returns the same snapshots if the change can reach
- * beyond some namespaces.
+ * Removes the files of unaffected namespaces from both snapshots. Returns the snapshots unchanged if the change is not
+ * confined to known namespaces.
  */
 export function* withoutOtherNamespaces(
   snapshots: Versions<Snapshot>,
@@ -34,7 +34,7 @@ export function* withoutOtherNamespaces(
   // Flux and Argo CD apply plain files too, and can move them into any namespace.
   if (!scope || VERSIONS.some(version => snapshots[version].project().entryFiles().length > 0)) return snapshots
 
-  // The files of a folder are one target, which gives the entries their name.
+  // Keep the folders of changed files complete, because each folder is one target and the entries are named after it.
   const folders = new Set(changed.map(({ path }) => resolvePath(path, '..')))
   const { after } = snapshots
   const isLeftOut = (file: SourceFile) =>
@@ -44,13 +44,16 @@ export function* withoutOtherNamespaces(
 
 interface Scope {
   namespaces: string[]
-  /** If a role is missing, an entry says that a Role of this name is in another namespace. */
+  /**
+   * The changed or referenced roles. If a role is missing, the entry mentions a Role with that name in another
+   * namespace.
+   */
   roleNames: string[]
 }
 
 /**
- * The namespaces and role names that a change is confined to. Returns undefined unless all changed documents are Roles
- * and RoleBindings in plain files, and name their namespace.
+ * Returns the namespaces and role names that a change is confined to. Returns undefined unless all changed objects are
+ * Roles or RoleBindings in plain files with an explicit namespace.
  */
 function scopeOfChange(snapshots: Versions<Snapshot>): Scope | undefined {
   const objects: KubernetesObject[] = []
@@ -62,7 +65,7 @@ function scopeOfChange(snapshots: Versions<Snapshot>): Scope | undefined {
       objects.push(...file.objects().filter(({ outer }) => !unchanged.has(outer.text)))
     }
   }
-  // Without a changed object, documents were only moved, which can make another one win.
+  // If no object changed, documents were only reordered, which can change which duplicate takes precedence.
   if (objects.length === 0 || !objects.every(staysInNamespace)) return undefined
   return {
     namespaces: [...new Set(objects.map(object => readObjectName(object).namespace))],
@@ -81,8 +84,8 @@ const roleNameOf = (object: KubernetesObject): string =>
     : structAt(createReader(object.root, object.path), 'roleRef').text('name')
 
 /**
- * Whether an unchanged file can take part in what the changed roles and bindings grant: it can have objects in their
- * namespaces, or define a role that they use. This is a search of the text that errs on the side of "yes".
+ * Checks whether an unchanged file may affect the changed roles and bindings, by having objects in their namespaces or
+ * defining a role that they use. This is a conservative text search that allows false positives.
  */
 function canAffectScope({ namespaces, roleNames }: Scope, file: SourceFile): boolean {
   const text = file.text()

@@ -29,8 +29,8 @@ export function* planDiff(snapshots: Versions<Snapshot>, settings: DiffSettings)
 }
 
 /**
- * Replaces the planned pairs that `asked` covers. A query can give a release name or namespace that no file states, and its pair
- * then takes the place of the default release.
+ * Replaces planned pairs with the queried pairs (`asked`) that cover them. A query can imply a release name or
+ * namespace that no file states, so its pair supersedes the default release.
  */
 export function withAskedPairs(plan: DiffPlan, asked: readonly ClusterPair[]): DiffPlan {
   const askedPaths = new Set(asked.flatMap(pair => pair.after.map(({ path }) => path)))

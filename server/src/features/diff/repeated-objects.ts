@@ -1,4 +1,7 @@
-/** An object that a target has twice. Either copy can be the one that stays, as when kube-apiserver refuses the other. */
+/**
+ * Reports objects that a target defines more than once. Either definition can end up in the cluster, for example if
+ * kube-apiserver rejects the other.
+ */
 
 import { groupBy } from '../../base/group-by.ts'
 import { formatKindAndName, type Versions } from '../../objects/changes.ts'
@@ -11,7 +14,7 @@ import { isSameNode } from '../../yaml/same-content.ts'
 import { isReadByAnswers } from './account.ts'
 import type { ChangedObjectReason } from './changed-sources.ts'
 
-/** The objects whose copies differ from each other after the change, unless they are all as they were before. */
+/** Finds objects with conflicting definitions in one target, where at least one definition is new or changed. */
 export function findChangedCopies(pair: Versions<readonly Target[]>, snapshot: Snapshot): ChangedObjectReason[] {
   const changed = pair.after.filter(target => !pair.before.includes(target))
   const repeated = changed.flatMap(target =>
@@ -26,7 +29,10 @@ export function findChangedCopies(pair: Versions<readonly Target[]>, snapshot: S
   })
 }
 
-/** The labels of the copies of a Namespace add up. */
+/**
+ * Groups the relevant objects by kind and name. Namespaces are skipped, because the labels of their definitions are
+ * merged.
+ */
 function groupCopies(targets: readonly Target[], snapshot: Snapshot) {
   const objects = targets
     .flatMap(appliedObjects)

@@ -14,7 +14,10 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import type { Target } from '../../workspace/target.ts'
 
-/** Notes such as "The copy of ClusterRole kiln in laptop.yaml lacks create on jobs (batch)." */
+/**
+ * Returns notes about role copies that lack a newly gained permission, such as "The copy of ClusterRole kiln in
+ * laptop.yaml lacks create on jobs (batch)."
+ */
 export function describeOutdatedCopies(
   changes: readonly PermissionChange[],
   targets: readonly Target[],
@@ -34,7 +37,7 @@ export function describeOutdatedCopies(
   })
 }
 
-/** undefined if all copies grant the permissions. */
+/** Formats the note for one role, or returns undefined if all copies grant the permissions. */
 function describeMissing(
   role: DiffLocation,
   gained: readonly GrantedRule[],
@@ -57,7 +60,10 @@ const listRules = (role: KubernetesObject) => indexRbac([role]).roles.flatMap(({
 
 const mayHaveRoleNamed = prefilter((file: SourceFile, name: string) => file.text().includes(name))
 
-/** The roles with the same kind and name in other manifests. Files in the same build, such as bases and patches, are excluded. */
+/**
+ * Finds roles with the same kind and name in other manifests. Files in the same build, such as bases and patches, are
+ * excluded.
+ */
 function findCopies(role: DiffLocation, targets: readonly Target[], { files }: Snapshot): KubernetesObject[] {
   const ownPath = resolvePath(role.uri)
   const builds = targets.filter(({ source, files }) => source !== 'files' && files.has(ownPath))

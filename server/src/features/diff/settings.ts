@@ -5,6 +5,6 @@ import type { UnreadChange } from './account.ts'
 
 export interface DiffSettings extends DiffOptions {
   locate?: Versions<Locate>
-  /** The changed files that can matter, and that the caller has not put into the snapshots. */
+  /** Changed files that may be relevant but that the caller did not load into the snapshots. */
   unreadChanges?: readonly UnreadChange[]
 }

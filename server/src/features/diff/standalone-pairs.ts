@@ -20,7 +20,10 @@ interface Standalone {
 
 export type StandalonePair = Omit<Standalone, 'object'> & Partial<Versions<KubernetesObject>>
 
-/** Policies with the same key are paired in their order. What is left tries the next key, as after a file is renamed. */
+/**
+ * The keys for matching old and new policies, tried in order. Policies with equal keys are paired in document order.
+ * Unmatched policies, as after a file rename, fall through to the next key.
+ */
 const PAIRING_KEYS: readonly ((policy: Standalone) => string)[] = [
   ({ object, target }) => `${target} ${object.uri}`,
   ({ object }) => object.document.text,
@@ -28,8 +31,8 @@ const PAIRING_KEYS: readonly ((policy: Standalone) => string)[] = [
 ]
 
 /**
- * Finds the old version of each policy that is not applied to a cluster. Such policies have no name, so the keys in
- * `PAIRING_KEYS` are tried in turn. What stays without a partner was added or removed.
+ * Pairs the old and new versions of audit policies and other policies that are not applied to a cluster. They have no
+ * name, so they are matched by `PAIRING_KEYS`. An unmatched policy was added or removed.
  */
 export function pairStandalonePolicies(
   snapshots: Versions<Snapshot>,
@@ -56,7 +59,10 @@ export function pairStandalonePolicies(
   return [...pairs, ...added, ...removed]
 }
 
-/** The policies in changed files, and those that values or patches can change although their own file is the same. */
+/**
+ * Lists the standalone policies that may have changed: policies in changed files, and rendered or patched policies,
+ * which can change while their own file does not.
+ */
 function listChangeablePolicies(
   version: Version,
   targets: readonly Target[],
@@ -82,7 +88,10 @@ function listGeneratedObjects({ object }: Resource): KubernetesObject[] {
   return object.patches ? [object] : []
 }
 
-/** What a rendered object has in a string is placed at the start of that string. */
+/**
+ * Returns a rendered object and the objects embedded in its strings. Ranges in an embedded object map to the start of
+ * its string.
+ */
 function withEmbedded(host: KubernetesObject): KubernetesObject[] {
   const { uri, document, index, outer } = host
   const embedded = objectsOfDocument(uri, { document, index, offset: 0, line: 0 }).flatMap(object => {

@@ -1,6 +1,6 @@
 /**
- * Fields that the real tools use, and our builders do not. A change of one is not compared. The tables list what is used, or
- * has no effect on an answer, so that a field which nobody has thought of is reported too.
+ * Reports changes to kustomize, Flux and Argo CD fields that Whichrule does not evaluate. The tables are allowlists of
+ * fields that are evaluated or irrelevant, so that unanticipated fields are reported by default.
  */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
@@ -16,19 +16,22 @@ import { nodeToValue } from '../../yaml/value.ts'
 import { findChangedFiles } from './changed-files.ts'
 import type { ChangedObjectReason } from './changed-sources.ts'
 
-/** Each path covers all below it. It has no indexes of lists. */
+/** Dotted field paths without list indexes. Each path also covers its descendants. */
 type KnownFields = readonly string[]
 
 const below = (prefix: string, fields: string): string[] => fields.split(' ').map(field => `${prefix}.${field}`)
 
-const TARGET =
+const PATCH_TARGET =
   'target.group target.version target.kind target.name target.namespace target.labelSelector target.annotationSelector'
-const PATCH = `path patch options.allowNameChange options.allowKindChange ${TARGET}`
+const PATCH = `path patch options.allowNameChange options.allowKindChange ${PATCH_TARGET}`
 const SELECTOR = 'group version kind name namespace labelSelector annotationSelector'
 const PART = 'options.delimiter options.index options.create'
 
-/** kustomize ignores the case of keys. Our builder needs them as they are here, so another spelling is not known. */
-const OF_KUSTOMIZATION: KnownFields = [
+/**
+ * kustomize matches keys case-insensitively, but Whichrule's builder does not, so any other capitalization counts as
+ * unknown.
+ */
+const KUSTOMIZATION_FIELDS: KnownFields = [
   ...'apiVersion kind metadata namespace namePrefix nameSuffix resources bases components'.split(' '),
   ...'commonLabels commonAnnotations images imageTags replicas sortOptions buildMetadata vars'.split(' '),
   ...'configMapGenerator secretGenerator generatorOptions generators transformers configurations'.split(' '),
@@ -47,27 +50,30 @@ const OF_KUSTOMIZATION: KnownFields = [
   ),
 ]
 
-/** They only say when something is applied. `suspend` is not among them, because it says whether. */
+/**
+ * Fields that only control when objects are applied. `suspend` is excluded because it controls whether they are
+ * applied.
+ */
 const TIMING = 'interval retryInterval timeout dependsOn'
 
-const OF_ARGO_SOURCE = [
+const ARGO_SOURCE_FIELDS = [
   'repoURL targetRevision path chart ref name plugin directory',
   ...below('helm', 'releaseName valueFiles ignoreMissingValueFiles values valuesObject parameters fileParameters'),
   ...below('kustomize', 'namespace namePrefix nameSuffix commonLabels labelWithoutSelector labelIncludeTemplates'),
   ...below('kustomize', 'components patches images replicas'),
 ].join(' ')
 
-const OF_APPLICATION: KnownFields = [
+const APPLICATION_FIELDS: KnownFields = [
   ...'destination info revisionHistoryLimit ignoreDifferences'.split(' '),
   ...below('syncPolicy', 'automated retry syncOptions'),
-  ...below('source', OF_ARGO_SOURCE),
-  ...below('sources', OF_ARGO_SOURCE),
+  ...below('source', ARGO_SOURCE_FIELDS),
+  ...below('sources', ARGO_SOURCE_FIELDS),
 ]
 
-const OF_FLUX_SOURCE = `${TIMING} url ref chart version sourceRef type provider secretRef certSecretRef proxySecretRef`
+const FLUX_SOURCE_FIELDS = `${TIMING} url ref chart version sourceRef type provider secretRef certSecretRef proxySecretRef`
 
-/** The paths start in "spec". */
-const OF_DEPLOYERS: Readonly<Record<string, KnownFields>> = {
+/** The known fields of Flux and Argo CD objects by kind, relative to "spec". */
+const DEPLOYER_FIELDS: Readonly<Record<string, KnownFields>> = {
   Kustomization: [
     ...`${TIMING} path sourceRef targetNamespace namePrefix nameSuffix commonMetadata components patches`.split(' '),
     ...'ignoreMissingComponents postBuild kubeConfig images decryption prune deletionPolicy force wait'.split(' '),
@@ -80,28 +86,31 @@ const OF_DEPLOYERS: Readonly<Record<string, KnownFields>> = {
     ...below('chart.spec', 'chart version sourceRef interval reconcileStrategy valuesFiles ignoreMissingValuesFiles'),
     ...below('postRenderers.kustomize', 'patches images'),
   ],
-  Application: OF_APPLICATION,
+  Application: APPLICATION_FIELDS,
   ApplicationSet: [
     ...'generators goTemplate goTemplateOptions syncPolicy strategy preservedFields ignoreApplicationDifferences'.split(
       ' ',
     ),
     'template.metadata',
-    ...OF_APPLICATION.map(field => `template.spec.${field}`),
+    ...APPLICATION_FIELDS.map(field => `template.spec.${field}`),
   ],
-  source: `${OF_FLUX_SOURCE} layerSelector`.split(' '),
+  source: `${FLUX_SOURCE_FIELDS} layerSelector`.split(' '),
   FluxInstance: 'sync wait migrateResources storage distribution.version'.split(' '),
 }
 
-/** These only limit what a new object applies. In one that exists, a change can lift the limit. */
+/**
+ * Fields that only restrict what is applied. They are harmless in a new object, but changing them in an existing object
+ * can lift a restriction.
+ */
 const LIMITING_FIELDS = 'project template.spec.project serviceAccountName suspend verify chart.spec.verify'.split(' ')
 
-/** The objects of Flux and Argo CD in one cluster in which such a field has changed. */
+/** Finds a cluster's Flux and Argo CD objects in which an unevaluated field has changed. */
 export function findUnusedDeployerFields(
   objects: readonly KubernetesObject[],
   changes: ObjectChanges,
 ): ChangedObjectReason[] {
   return objects.flatMap(object => {
-    const known = OF_DEPLOYERS[isFluxSource(object) ? 'source' : (deployerKindOf(object) ?? '')]
+    const known = DEPLOYER_FIELDS[isFluxSource(object) ? 'source' : (deployerKindOf(object) ?? '')]
     if (!known || !changes.isChanged('after', object)) return []
     const counterpart = changes.counterpart('after', object)
     const specs = { before: counterpart && specOf(counterpart), after: specOf(object) }
@@ -112,7 +121,7 @@ export function findUnusedDeployerFields(
 
 const specOf = ({ root }: KubernetesObject): unknown => nodeToValue(nodeAt(root, ['spec']))
 
-/** The same for kustomization files. */
+/** Finds kustomization files in which an unevaluated field has changed. */
 export function findUnusedKustomizationFields(snapshots: Versions<Snapshot>): NotCompared[] {
   const { nameOf } = snapshots.after
   const changedFiles = findChangedFiles(snapshots, 'after').filter(({ path }) => isKustomization(path))
@@ -121,7 +130,7 @@ export function findUnusedKustomizationFields(snapshots: Versions<Snapshot>): No
     const contents = mapVersions(version =>
       nodeToValue(snapshots[version].project().kustomizationAt(folder)?.object.root),
     )
-    const fields = findChangedUnknownFields(contents, OF_KUSTOMIZATION)
+    const fields = findChangedUnknownFields(contents, KUSTOMIZATION_FIELDS)
     return fields.length > 0 ? { target: nameOf(folder), reason: describeFields(fields, nameOf(path)) } : []
   })
 }
@@ -138,7 +147,7 @@ function findChangedUnknownFields(values: Versions<unknown>, known: KnownFields)
   )
 }
 
-/** The outermost fields that are not known, and have no known field below them. */
+/** Returns the outermost fields that are neither known nor ancestors of a known field. */
 function listUnknownFields(value: unknown, path: string, known: KnownFields): { path: string; value: unknown }[] {
   if (value === undefined || value === null || known.includes(path)) return []
   if (path !== '' && !known.some(field => field.startsWith(`${path}.`))) return [{ path, value }]

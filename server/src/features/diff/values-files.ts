@@ -1,4 +1,7 @@
-/** A file next to a chart whose keys are those of its values counts as read by that chart: values-prod.yaml, ci/rbac.yaml. */
+/**
+ * Handles values files that no target references, such as values-prod.yaml or ci/rbac.yaml. As a heuristic, a file near
+ * a chart belongs to that chart if its keys match the chart's values.
+ */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -13,7 +16,7 @@ import {
   toReleaseOptions,
 } from '../../workspace/charts/chart-target.ts'
 import { findShareOfKeys, isValuesFileOf } from '../../workspace/charts/values-files.ts'
-import { foldersAround, isInsideFolder } from '../../workspace/gitops/repository.ts'
+import { isInsideFolder, listAncestorFolders } from '../../workspace/gitops/repository.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
@@ -23,7 +26,10 @@ import type { ClusterPair } from './cluster-pairs.ts'
 import { isFileUnchanged } from './cluster-pairs.ts'
 import { findPathInOtherVersion } from './moved-charts.ts'
 
-/** Each such file that has changed and that no target reads, as its chart with this file. */
+/**
+ * Returns a pair for each changed, unreferenced values file: its chart rendered with the file, before and after the
+ * change.
+ */
 export function* pairValuesFiles(
   snapshots: Versions<Snapshot>,
   pairs: readonly ClusterPair[],
@@ -39,7 +45,10 @@ export function* pairValuesFiles(
   return yield* mapTask(uses, use => pairUse(use, snapshots, options))
 }
 
-/** The uses that the changed files had in the baseline. A file that loses its last key brings the defaults back. */
+/**
+ * Matches the old versions of the changed files to charts. A file that loses its last key no longer matches any chart,
+ * but the change matters because it restores the defaults.
+ */
 function* listEarlierUses(files: readonly SourceFile[], { before, after }: Versions<Snapshot>): Task<ValuesUse[]> {
   const earlierFiles = files.flatMap(({ uri }) => before.files.get(uri) ?? [])
   if (earlierFiles.length === 0) return []
@@ -47,7 +56,7 @@ function* listEarlierUses(files: readonly SourceFile[], { before, after }: Versi
   return listUses(earlierFiles, charts, before).filter(({ folder }) => after.project().charts.folders.has(folder))
 }
 
-/** Each changed chart with each such file that has not changed. */
+/** Returns a pair for each combination of a changed chart and one of its unchanged, unreferenced values files. */
 export function* pairUnchangedValuesFiles(
   snapshots: Versions<Snapshot>,
   changed: readonly ClusterPair[],
@@ -65,7 +74,7 @@ export function* pairUnchangedValuesFiles(
     changedCharts.some(chart => chart.folder === folder),
   )
   return yield* mapTask(uses, function* (use) {
-    // The entries are only comparable with those of the chart's own pair if they are for the same release.
+    // Use the same release name and namespace as the chart's main pair, so that the entries can be deduplicated.
     const isOfUse = (target: Target) => isChart(target) && target.chart.folder === use.folder
     const pair = changed.find(({ after }) => after.some(isOfUse))
     const { release, namespace } = pair?.after.filter(isChart).find(isOfUse) ?? {}
@@ -74,7 +83,7 @@ export function* pairUnchangedValuesFiles(
   })
 }
 
-/** Whether no target has a file as its values already. */
+/** Returns a predicate for files that no target already uses as values. */
 const createUnreadTest =
   (pairs: readonly ClusterPair[], charts: readonly InstallableChart[]) =>
   ({ path }: SourceFile): boolean =>
@@ -89,11 +98,14 @@ interface ValuesUse {
 }
 
 const listUses = (files: readonly SourceFile[], charts: readonly InstallableChart[], snapshot: Snapshot): ValuesUse[] =>
-  distinctUses(files.flatMap(file => chartsReading(file, charts, snapshot).map(({ folder }) => ({ file, folder }))))
+  distinctUses(
+    files.flatMap(file => findChartsForValuesFile(file, charts, snapshot).map(({ folder }) => ({ file, folder }))),
+  )
 
 const distinctUses = (uses: readonly ValuesUse[]): ValuesUse[] =>
   distinctBy(uses, ({ file, folder }) => `${file.path} ${folder}`)
 
+/** Renders a chart with a values file in both versions. */
 function* pairUse(
   { file, folder }: ValuesUse,
   snapshots: Versions<Snapshot>,
@@ -110,9 +122,16 @@ function* pairUse(
   return { before: yield* deploy('before'), after: yield* deploy('after') }
 }
 
-/** The chart around the file, or else the nearest ones that nothing installs and that know most of its keys. */
-function chartsReading(file: SourceFile, installable: readonly InstallableChart[], { project }: Snapshot): Chart[] {
-  for (const folder of foldersAround(file.path)) {
+/**
+ * Finds the charts that a values file probably belongs to: the chart that contains the file, or else the nearest
+ * standalone charts that define the largest share of its keys.
+ */
+function findChartsForValuesFile(
+  file: SourceFile,
+  installable: readonly InstallableChart[],
+  { project }: Snapshot,
+): Chart[] {
+  for (const folder of listAncestorFolders(file.path)) {
     const around = project().charts.at(folder)
     const below = installable.map(({ chart }) => chart).filter(chart => isInsideFolder(chart.folder, folder))
     const reading = (around ? [around] : below).filter(chart => isValuesFileOf(chart, file, project()))

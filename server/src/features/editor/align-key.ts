@@ -7,8 +7,8 @@ import { labelWithoutDash } from './completion/at-cursor.ts'
 import { completeInDocument } from './completion.ts'
 
 /**
- * After the colon of a new key was typed: changes the indentation as if the key had been accepted as a suggestion. Editors
- * put the cursor below the line before, and the next key often belongs further out.
+ * Reindents a new key when its colon is typed, as if the key had been accepted as a completion. Editors keep the
+ * previous line's indentation, but the next key often belongs to an outer level.
  */
 export function alignKey(
   uri: string,
@@ -31,7 +31,7 @@ export function alignKey(
   if (!completion) return undefined
   const after =
     before.slice(0, completion.range.start.character) + completion.newText.slice(0, completion.newText.indexOf(key))
-  // A missing dash can also be a mistake in the key.
+  // Never add or remove a dash, because the mistake could be in the key instead.
   if (after === before || after.includes('-') !== before.includes('-')) return undefined
   const at = (character: number): Position => ({ line: position.line, character })
   return { range: { start: at(0), end: at(before.length) }, newText: after }

@@ -25,23 +25,26 @@ export interface LensPlace {
 }
 
 /**
- * The places of the code lenses. There is one for each object that answers requests. Their places do not depend on
- * other objects, unlike their titles.
+ * Returns a code lens position for each object that can be queried. Unlike the lens titles, the positions do not depend
+ * on other objects.
  */
 export const findLensPlaces = (uri: string, stream: YamlStream, options: CheckOptions = {}): LensPlace[] =>
   stream.documents.flatMap(document => {
     const policies = supportedObjects(uri, document, options).filter(
       ({ object, analyzer }) => hasKind(object, analyzer) && analyzer.editing.forms.length > 0,
     )
-    if (policies.length === 0) return findPlacesOfOpenKinds(uri, document)
+    if (policies.length === 0) return findLensesForTemplatedKinds(uri, document)
     return policies.map(({ object, analyzer }) => ({
       range: startOf(object),
       summaryLeadsTo: findSummaryTarget(object, analyzer),
     }))
   })
 
-/** The lenses of a template that only says at rendering which kind of policy it is, such as a ClusterRole or else a Role. */
-function findPlacesOfOpenKinds(uri: string, streamDocument: StreamDocument): LensPlace[] {
+/**
+ * Returns the lens positions for templates whose kind is only known after rendering, such as either ClusterRole or
+ * Role.
+ */
+function findLensesForTemplatedKinds(uri: string, streamDocument: StreamDocument): LensPlace[] {
   const { template, text } = streamDocument.document
   const isInText = ({ group, kinds }: Analyzer) => text.includes(`${group}/`) && kinds.some(kind => text.includes(kind))
   if (!template || !analyzers.some(analyzer => analyzer.storage && isInText(analyzer))) return []
@@ -55,7 +58,7 @@ function findSummaryTarget({ kind }: KubernetesObject, analyzer: Analyzer): Lens
   return kind === 'Role' || kind === 'ClusterRole' ? 'bindings' : 'question'
 }
 
-/** What an object does, in a few words; undefined if nothing is certain. */
+/** Returns a short summary of an object's effect for its code lens, or undefined if nothing is certain. */
 export function summarizePolicy(
   { object, analyzer }: SupportedObject,
   options: FeatureOptions & CoverageOptions,
@@ -69,7 +72,7 @@ export function summarizePolicy(
   return summary && displayText(summary)
 }
 
-/** The same for what a template prints at a position. */
+/** Summarizes the policies that a template renders at a position. */
 export function summarizeRenderedPolicy(
   at: StreamDocument,
   position: Position,
@@ -82,11 +85,17 @@ export function summarizeRenderedPolicy(
   return `${readObjectName(first.object).name}: ${summary} · ${formatMore(others.length, 'object')}`
 }
 
-/** Links move the text below them, so they do not come and go while a new object gets its kind. */
+/**
+ * Checks whether an object's kind is fully typed. Code lenses shift the text below them, so they must not flicker while
+ * the user types the kind.
+ */
 const hasKind = ({ apiVersion = '', kind = '' }: KubernetesObject, { group, kinds }: Analyzer): boolean =>
   kinds.includes(kind) || !apiVersion.startsWith(group)
 
-/** The object's first key, in the containing object if that embeds it as a mapping. */
+/**
+ * Returns an empty range at the object's first key. This also works for an object that is nested in another object as a
+ * mapping.
+ */
 const startOf = (object: KubernetesObject): Range => {
   const { start } = rangeOfPlace(object, { path: object.path, part: 'value' })
   return { start, end: start }

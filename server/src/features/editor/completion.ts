@@ -10,7 +10,7 @@ import { findCursors } from './completion/cursor.ts'
 import { newObjectCompletions } from './completion/new-object.ts'
 import { indentFollowingLines } from './completion/snippet.ts'
 
-/** Suggestions at the cursor, in incomplete texts as well; the most likely first. */
+/** Returns the completions at a position, most likely first. The text can be incomplete YAML. */
 export function completeAtPosition(
   uri: string,
   stream: YamlStream,
@@ -22,7 +22,8 @@ export function completeAtPosition(
 }
 
 /**
- * The completions at a position. Half-typed YAML can be read in several ways, so each reading (a cursor) adds its own.
+ * Returns the completions at a position in one document. Half-typed YAML is ambiguous, so this merges the completions
+ * of each interpretation (a `Cursor`).
  */
 export function completeInDocument(
   uri: string,
@@ -34,11 +35,11 @@ export function completeInDocument(
   if (inComment) return inComment
   if (isEnded(place, position)) return []
   const before = beforeTyping(place, position)
-  const fitting = (completions: Completion[]) => fittingOf(place, before, completions)
+  const fitting = (completions: Completion[]) => keepValidCompletions(place, before, completions)
   const completionsByLabel = new Map<string, Completion>()
   for (const cursor of findCursors(uri, place, position)) {
     for (const completion of fitting(completeAtCursor(cursor, options))) {
-      // What continues an item is not offered again for a new one.
+      // The first interpretation wins, so a key that continues an item is not offered again for a new item.
       const word = labelWithoutDash(completion.label)
       if (!completionsByLabel.has(word)) completionsByLabel.set(word, completion)
     }
@@ -53,7 +54,10 @@ export function completeInDocument(
 const isEnded = (place: StreamDocument, position: Position): boolean =>
   /^\.\.\.\s/m.test(place.document.text.slice(0, offsetAt(place, position)))
 
-/** A word or dash in the wrong column is itself a syntax error, which a suggestion must not keep. */
+/**
+ * Returns the baseline for counting syntax errors. If the half-typed line causes an error, such as a word in the wrong
+ * column, the line is removed, so that a completion has to fix that error.
+ */
 function beforeTyping({ document, line }: StreamDocument, position: Position): YamlDocument {
   if (countSyntaxErrors(document) === 0) return document
   const [start = 0, end = document.text.length] = document.lineStarts.slice(position.line - line)
@@ -62,29 +66,42 @@ function beforeTyping({ document, line }: StreamDocument, position: Position): Y
   return isOneWord && countSyntaxErrors(without) < countSyntaxErrors(document) ? without : document
 }
 
-/** An error next to a part of a template is not reported, because the output may repair it. Here it counts too. */
+/**
+ * Counts syntax errors, including an error next to a template action. Diagnostics suppress that error, because the
+ * rendered output may be valid.
+ */
 const countSyntaxErrors = ({ problems, guessedFrom }: YamlDocument): number =>
   problems.length + (guessedFrom === undefined ? 0 : 1)
 
 /**
- * The completions that add no syntax error, such as a second value of a key, and no text that kube-apiserver never reads.
- * One of each form shows it for the others.
+ * Drops completions that would add a syntax error, such as a second value for a key, or text that kube-apiserver
+ * ignores. To save reparsing, only one completion per syntactic shape is tested.
  */
-function fittingOf(place: StreamDocument, before: YamlDocument, completions: readonly Completion[]): Completion[] {
+function keepValidCompletions(
+  place: StreamDocument,
+  before: YamlDocument,
+  completions: readonly Completion[],
+): Completion[] {
   const known = new Map<string, boolean>()
   return completions.filter(completion => {
-    const form = formOf(completion)
-    const isFitting = known.get(form) ?? staysReadable(before, textWith(place, completion))
+    const form = getSyntaxShape(completion)
+    const isFitting = known.get(form) ?? staysReadable(before, applyCompletion(place, completion))
     known.set(form, isFitting)
     return isFitting
   })
 }
 
-/** Equal for texts with the same syntax and other words: a key, a key with a value, a list below it, a quoted string. */
-const formOf = ({ newText }: Completion): string => [...new Set(newText.match(/: ?|- |[\n[{"']/g))].join('')
+/**
+ * Returns a cache key for a completion's syntactic shape, such as a key, a key with a value, a nested list or a quoted
+ * string.
+ */
+const getSyntaxShape = ({ newText }: Completion): string => [...new Set(newText.match(/: ?|- |[\n[{"']/g))].join('')
 
-/** The document after a completion was accepted. Of several objects, such as a role and its binding, it gets the first. */
-function textWith(place: StreamDocument, { range, removes, newText }: Completion): string {
+/**
+ * Returns the document text with a completion applied. If the completion has several objects, such as a role and its
+ * binding, only the first is inserted.
+ */
+function applyCompletion(place: StreamDocument, { range, removes, newText }: Completion): string {
   const { text, lineStarts } = place.document
   const [firstObject = ''] = newText.split(/^---\n/m)
   const start = offsetAt(place, removes?.start ?? range.start)

@@ -1,4 +1,4 @@
-/** The objects of a target that come from a place in a file. */
+/** Maps source positions to the objects that a target builds from them. */
 
 import type { Position } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -7,7 +7,10 @@ import type { OpenTarget } from '../../workspace/target-selection/open-target.ts
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { spotAt } from '../../yaml/spot.ts'
 
-/** Those that start in a document, or that have lines from it, as from values or a definition of a template. */
+/**
+ * Returns the target's objects that are defined in a document or contain lines from it, for example from a values file
+ * or a named template.
+ */
 export const findObjectsFromDocument = ({ objects }: OpenTarget, document: YamlDocument): KubernetesObject[] =>
   objects().filter(({ outer, rendered }) => outer === document || rendered?.documents().has(document))
 
@@ -15,8 +18,8 @@ export const filterPolicies = ({ snapshot }: OpenTarget, objects: readonly Kuber
   objects.flatMap(object => snapshot.reader.policyOf(object) ?? [])
 
 /**
- * The deployed objects at a position: those that start last before it. A loop in a template prints several from the
- * same lines.
+ * Returns the built objects whose source starts closest before a position. There can be several, because a template
+ * loop renders them from the same lines.
  */
 export function findDeployedObjectsAt(target: OpenTarget, at: StreamDocument, { line }: Position): KubernetesObject[] {
   const fromDocument = target.objects().filter(({ outer }) => outer === at.document)
@@ -26,7 +29,10 @@ export function findDeployedObjectsAt(target: OpenTarget, at: StreamDocument, { 
   return fromDocument.filter((_, i) => lines[i] === start)
 }
 
-/** The first key, value or dash of a policy that is printed from an offset of a document, with the span that it comes from. */
+/**
+ * Finds the first key, value or dash in a rendered policy that originates from a source offset. `written` is its source
+ * span.
+ */
 export function findPrintedSpot(target: OpenTarget, document: YamlDocument, offset: number) {
   for (const policy of filterPolicies(target, findObjectsFromDocument(target, document))) {
     const { rendered, document: output } = policy.object

@@ -14,8 +14,8 @@ export interface FoldingRangeData {
 }
 
 /**
- * The foldable ranges: mappings, lists, long strings, and comments of several lines. A file without supported objects
- * has none. Otherwise all documents are included, because editors use only one source of ranges.
+ * Returns the folding ranges for mappings, lists, multi-line strings and comment blocks, or [] for a file without
+ * supported objects. Otherwise all documents are included, because editors use only one folding provider.
  */
 export function findFoldingRanges(stream: YamlStream): FoldingRangeData[] {
   const isSupported = stream.documents.some(document => supportedObjects('', document).length > 0)
@@ -50,10 +50,13 @@ function foldsOf(document: YamlDocument, root: Node | undefined, toLines: ToLine
   const comments = document.comments
     .filter(comment => isOwnLine(comment, document.text))
     .map(({ start }) => toLines({ start, end: start })[0])
-  return [...longest(ranges), ...runsOf(comments)]
+  return [...keepLongestPerLine(ranges), ...foldCommentRuns(comments)]
 }
 
-/** Entries and items, each from its key or dash to the end of its value; not those of a plain word. */
+/**
+ * Returns the span of each entry and item, from its key or dash to the end of its value. Plain scalar values are
+ * skipped.
+ */
 function spansIn(root: Node | undefined): Span[] {
   const spans: Span[] = []
   const open: Node[] = root ? [root] : []
@@ -69,15 +72,15 @@ function spansIn(root: Node | undefined): Span[] {
   return spans
 }
 
-/** Without the line breaks at the end of a text. */
+/** Returns the end of a span without trailing whitespace. */
 function foldingEnd(text: string, { start, end }: Span): number {
   let at = end
   while (at > start && /\s/.test(text[at - 1] ?? '')) at--
   return at
 }
 
-/** One range per line: the longest that starts there. */
-function longest(ranges: readonly [first: number, last: number][]): FoldingRangeData[] {
+/** Keeps the longest multi-line range for each start line. */
+function keepLongestPerLine(ranges: readonly [first: number, last: number][]): FoldingRangeData[] {
   const ends = new Map<number, number>()
   for (const [first, last] of ranges) {
     if (last > first) ends.set(first, Math.max(last, ends.get(first) ?? 0))
@@ -85,8 +88,8 @@ function longest(ranges: readonly [first: number, last: number][]): FoldingRange
   return Array.from(ends, ([startLine, endLine]) => ({ startLine, endLine }))
 }
 
-/** Consecutive comments on their own lines. */
-function runsOf(lines: readonly number[]): FoldingRangeData[] {
+/** Groups consecutive comment lines into folding ranges. */
+function foldCommentRuns(lines: readonly number[]): FoldingRangeData[] {
   const runs: [first: number, last: number][] = []
   for (const line of lines) {
     const last = runs.at(-1)

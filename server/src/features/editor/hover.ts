@@ -20,7 +20,7 @@ import { type MarkerLink, markerLinksAt } from '../markers/links.ts'
 import { findPrintedSpot } from './deployed-objects.ts'
 import { findPolicyAt, type ObjectAt } from './object-at.ts'
 
-/** The meaning of the key, value or rule at a position; undefined if there is nothing to show. */
+/** Returns the hover that explains the key, value or rule at a position, if any. */
 export function hoverAt(
   uri: string,
   stream: YamlStream,
@@ -52,13 +52,14 @@ const linkTo = ({ uri, range, place }: MarkerLink): string =>
 function markdownFor(policy: SupportedObject, spot: Spot, options: FeatureOptions): string | undefined {
   const { analyzer, object } = policy
   const kindHover = analyzer.editing.hover(object, spot, createCheckContext(options, analyzer, object))
-  // In a chart, only the lines that the values disable have no real names.
+  // Fall back to the schema if the hover has template placeholders. In a rendered chart, that only happens on lines
+  // that the values disable.
   const isVague = kindHover === undefined || (options.deployed !== undefined && hasPlaceholder(kindHover))
   const markdown = isVague ? schemaHover(policy, spot, options) : kindHover
   return markdown && displayText(markdown)
 }
 
-/** For a line of a chart: the hover of what it prints. */
+/** Returns the hover for the output that a chart renders from a position. */
 function renderedHover(stream: YamlStream, position: Position, options: FeatureOptions): Hover | undefined {
   const at = documentAt(stream, position)
   const printed = at && options.deployed && findPrintedSpot(options.deployed, at.document, offsetAt(at, position))
@@ -66,10 +67,10 @@ function renderedHover(stream: YamlStream, position: Position, options: FeatureO
   return at && printed && markdown ? { markdown, range: rangeOfSpan(at, printed.written) } : undefined
 }
 
-/** The rest of the containing object is not supported. */
+/** Checks whether `start` is a prefix of `path`. Used to skip the fields of a host object around a nested policy. */
 const startsWith = (path: Spot['path'], start: Spot['path']): boolean => start.every((step, i) => path[i] === step)
 
-/** The schema's text for a field, for a listed value, or for the items of a list. */
+/** Returns the schema's documentation for a field, an enum value or a list item. */
 function schemaHover(
   { analyzer, object }: SupportedObject,
   { path, part }: Spot,
@@ -96,7 +97,10 @@ export interface Hover {
   range: Range
 }
 
-/** The hover in a string with its own language; undefined for other strings. */
+/**
+ * Returns the hover inside a string with an embedded language. Returns undefined for other strings, so that the caller
+ * falls back to the field's hover.
+ */
 function stringHover(
   { object, analyzer, offset }: ObjectAt,
   path: Path,

@@ -19,7 +19,10 @@ import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { spotAt } from '../../yaml/spot.ts'
 import type { Hover } from './hover.ts'
 
-/** Describes the image as the first target builds it, so with kustomize's `images` and a chart's values. */
+/**
+ * Describes the image at a position as the first target builds it, with kustomize's `images` and the chart's values
+ * applied.
+ */
 export function* imageHoverAt(
   uri: string,
   stream: YamlStream,
@@ -40,7 +43,9 @@ export function* imageHoverAt(
   return undefined
 }
 
-/** `line` is the offset at which the line starts. */
+/**
+ * Checks whether a built object's key comes from a given source line. `line` is the offset at which the line starts.
+ */
 function isKeyOnLine(built: KubernetesObject, path: Path, document: YamlDocument, line: number): boolean {
   const { object, at } = findWrittenPlace(built, atKey(path))
   return (

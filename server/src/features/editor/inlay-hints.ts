@@ -15,8 +15,8 @@ import { filterPolicies, findObjectsFromDocument } from './deployed-objects.ts'
 export type InlayHintData = AnsweredComment
 
 /**
- * The answer after each comment with a request (`# explain: REQUEST`) in the range, and the meaning of an object's empty and missing
- * parts after them.
+ * Returns the inlay hints in a range: the answer after each `# explain: REQUEST` comment, and the meaning of empty or
+ * missing fields.
  */
 export function* findInlayHints(
   uri: string,
@@ -26,7 +26,7 @@ export function* findInlayHints(
 ): Task<InlayHintData[]> {
   const isAsked = ({ line }: Position): boolean => range.start.line <= line && line <= range.end.line
   const hints: InlayHintData[] = []
-  // Some editors ask for the hints of the whole file after each change.
+  // Limit the number of queries, because some editors request the hints for the whole file after each change.
   let left: number = INPUT_LIMITS.requestComments
   for (const document of documentsInRange(stream, range)) {
     const answered = left < 0 ? [] : yield* answerComments(uri, document, options, isAsked, left)
@@ -39,8 +39,8 @@ export function* findInlayHints(
 }
 
 /**
- * The inlay hints of a document. For a chart's template they come from the rendered objects, and are shown at the lines
- * that print them.
+ * Returns the analyzers' hints for a document. For a Helm template, they are computed on the rendered objects and
+ * mapped back to the source lines.
  */
 function objectHints(uri: string, document: StreamDocument, options: FeatureOptions): InlayHintData[] {
   const { deployed } = options

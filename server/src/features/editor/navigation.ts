@@ -11,23 +11,23 @@ import { nodeAt } from '../../yaml/locate.ts'
 import { atValue } from '../../yaml/path.ts'
 import { findObjectsFromDocument } from './deployed-objects.ts'
 
-/** The objects that the cursor is about, and the places that refer to them. */
+/** The objects that the cursor refers to, and the references to those objects. */
 export interface Navigation {
-  /** The reference at the cursor. Without one, the cursor is about the object that it is in. */
+  /** The reference at the cursor. If there is none, the cursor refers to its enclosing object. */
   origin: Reference | undefined
-  /** The names of the objects. */
+  /** The location of each referenced object's name. */
   definitions: ObjectPlace[]
   /** The reference or name at the cursor. */
   word: ObjectPlace | undefined
-  /** In one file, or in all. */
+  /** Returns the references in one file, or in all files if `uri` is omitted. */
   references(uri?: string): Reference[]
   /** The objects of all files. */
   objects: readonly KubernetesObject[]
 }
 
 /**
- * The definitions and references for a position. `position` counts from the first line of the document. With
- * `deployed`, the places are those of its objects.
+ * Resolves the definitions and references for a position, which is relative to the document's first line. With
+ * `deployed`, that target's built objects are searched instead of the objects as written.
  */
 export function navigationAt(
   snapshot: Snapshot,

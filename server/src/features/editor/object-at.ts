@@ -24,7 +24,7 @@ export function findPolicyAt(
   )
 }
 
-/** For nested objects, the innermost one. */
+/** Finds the innermost supported object at an offset. */
 export function innermostObjectAt(
   objects: readonly SupportedObject[],
   { document }: StreamDocument,
@@ -41,7 +41,10 @@ export function innermostObjectAt(
 const ownOffset = ({ embedding }: KubernetesObject, offset: number): number | undefined =>
   embedding ? offsetInEmbedded(embedding, offset) : offset
 
-/** A document belongs to its object, including comments and empty lines. */
+/**
+ * Checks whether an offset is inside an object. A top-level object covers its whole document, including comments and
+ * empty lines.
+ */
 function containsOffset(
   { path, root, document, embedding }: KubernetesObject,
   length: number,

@@ -7,7 +7,7 @@ import { planEdits } from '../fix/plan-edits.ts'
 import { toExpectation } from '../query/comments/to-expectation.ts'
 import { findPolicyAt } from './object-at.ts'
 
-/** A change of notation that the user can choose. */
+/** A refactoring that is offered as a code action. */
 export interface RefactoringData {
   /** Describes the result. */
   title: string

@@ -14,7 +14,7 @@ import { childrenOf, isCollection } from '../../yaml/tree.ts'
 import { toFix } from '../check/problems.ts'
 import type { Navigation } from './navigation.ts'
 
-/** An object that can be renamed, with all places of its name. */
+/** An object that can be renamed, with all occurrences of its name. */
 export interface Renaming {
   object: KubernetesObject
   name: string
@@ -24,8 +24,8 @@ export interface Renaming {
 const RENAMABLE_KINDS = ['Role', 'ClusterRole', 'ServiceAccount']
 
 /**
- * Finds all places of the name at a position. A binding that is left behind silently grants nothing, so there is only a
- * renaming if all places are certain.
+ * Finds all occurrences of the name at the cursor. Returns a problem if any occurrence is uncertain, because a binding
+ * that keeps the old name silently grants nothing.
  */
 export function prepareRenaming(
   { word, definitions, references, objects }: Navigation,
@@ -54,7 +54,7 @@ export function prepareRenaming(
   return { object, name, places }
 }
 
-/** A document that may name the object in a way that is not understood. This is a search for the name in its text. */
+/** Searches the file texts for a document that may refer to the object in a way that Whichrule cannot resolve. */
 function findUnclearDocument(object: KubernetesObject, snapshot: Snapshot): SourceDocument | undefined {
   const { name } = readObjectName(object)
   const files = [...snapshot.files.values()].filter(
@@ -78,7 +78,7 @@ const hasUnreadReferences = (uri: string, document: YamlDocument, snapshot: Snap
   isKustomization(uri) ||
   snapshot.findKustomizeUse(uri)?.isPatch === true
 
-/** How often the object's name is that of an object or a reference with another kind. */
+/** Counts the occurrences of the object's name that belong to an object or reference of a different kind. */
 function countNamesOfOtherKinds(node: Node | undefined, object: KubernetesObject): number {
   const children = node && isCollection(node) ? childrenOf(node) : []
   const textAt = (...path: string[]) => {
@@ -94,7 +94,8 @@ const isUserOf = (word: string, account: string): boolean =>
   word.startsWith('system:serviceaccount:') && word.endsWith(`:${account}`)
 
 /**
- * Whether the text of the name is also used for something else: through an anchor, or for other resources of a rule.
+ * Checks whether renaming an occurrence would affect something else: through a YAML anchor, or as a resourceNames entry
+ * in a rule with several resources.
  */
 function isShared({ object: { document }, at: { path } }: ObjectPlace): boolean {
   const resources =
@@ -108,7 +109,10 @@ function isShared({ object: { document }, at: { path } }: ObjectPlace): boolean 
 
 const fileName = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 
-/** The edits that give an object and its references a new name. `placed` returns an object at its current place. */
+/**
+ * Returns the edits that rename an object and its references. `placed` returns an object with ranges for its current
+ * position in the file.
+ */
 export function renameEdits(
   { object, places }: Renaming,
   name: string,
@@ -117,11 +121,11 @@ export function renameEdits(
 ): Pick<ProposedFix, 'edits'> | { problem: string } {
   const isValid = object.kind === 'ServiceAccount' ? isDns1123Subdomain(name) : /^(?!\.\.?$)[^/%\s]+$/.test(name)
   if (!isValid) return { problem: `"${name}" is not a valid name for a ${object.kind}.` }
-  const isAlternative = (otherObject: KubernetesObject) =>
+  const hasSameKindAndNamespace = (otherObject: KubernetesObject) =>
     otherObject !== object &&
     otherObject.kind === object.kind &&
     readObjectName(otherObject).namespace === readObjectName(object).namespace
-  if (objects.some(otherObject => isAlternative(otherObject) && readObjectName(otherObject).name === name))
+  if (objects.some(otherObject => hasSameKindAndNamespace(otherObject) && readObjectName(otherObject).name === name))
     return { problem: `There already is a ${object.kind} "${name}".` }
   const fixes = places.flatMap(({ object, at }) =>
     toFix(placed(object), { title: '', changes: [{ op: 'set', path: at.path, value: name }] }),

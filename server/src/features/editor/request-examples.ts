@@ -6,7 +6,7 @@ import { findShortRequestLine } from '../../request/request-line.ts'
 import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 
-/** Example requests that these objects decide about. */
+/** Returns example request lines that the given policies apply to. */
 export const listRequestExamples = (objects: readonly SupportedObject[], options?: FeatureOptions): string[] =>
   runSync(requestExamplesTask(objects, options))
 
@@ -23,5 +23,5 @@ export function* requestExamplesTask(
 const lineOf = (request: Request): string | undefined =>
   'verb' in request ? findShortRequestLine(withoutVersion(request)) : formatRequestTitle(request)
 
-/** Short lines name no API version, and audit rules do not check it. */
+/** Drops apiVersion, which the short request syntax lacks and audit rules ignore. */
 const withoutVersion = ({ apiVersion: _, ...request }: ApiRequest): ApiRequest => request

@@ -13,11 +13,11 @@ import { atEntry, atKey, formatPath, type Path } from '../../yaml/path.ts'
 import { displayText } from '../../yaml/placeholder.ts'
 import type { MappingNode, Node } from '../../yaml/tree.ts'
 
-/** An entry of the outline, with the names of LSP's DocumentSymbol. */
+/** An outline entry. The property names match LSP's DocumentSymbol. */
 export interface DocumentSymbolData {
   name: string
   detail?: string
-  /** 'object': a document or an object that contains one; 'item': a part of it, such as a rule. */
+  /** 'object' is a policy or the object that embeds it. 'item' is a part of a policy, such as a rule. */
   kind: 'object' | 'item'
   range: Range
   selectionRange: Range
@@ -47,7 +47,7 @@ function outlineDocument(
   const whole = supported.find(({ object }) => isWhole(object))
   const embedded = supported
     .filter(({ object }) => !isWhole(object))
-    .map(policy => heldSymbol(document, policy, context))
+    .map(policy => embeddedSymbol(document, policy, context))
   if (whole) {
     const symbol = objectSymbol(whole, context)
     return [{ ...symbol, children: [...symbol.children, ...embedded] }]
@@ -80,7 +80,7 @@ function objectSymbol({ object, analyzer }: SupportedObject, context: CheckConte
 /**
  * The outline item for an embedded policy. It is named after the key that contains it: "data['policy.yaml'] · Policy".
  */
-function heldSymbol(document: StreamDocument, policy: SupportedObject, context: CheckContext): DocumentSymbolData {
+function embeddedSymbol(document: StreamDocument, policy: SupportedObject, context: CheckContext): DocumentSymbolData {
   const { object } = policy
   const symbol = objectSymbol(policy, context)
   const path = object.embedding ? object.outerPath : object.path
@@ -111,7 +111,7 @@ function partSymbol(object: KubernetesObject, { name, detail, at, selection, chi
   }
 }
 
-/** "ConfigMap audit-policy"; "" if it has neither kind nor name. */
+/** Formats kind and name, such as "ConfigMap audit-policy". Returns "" if both are missing. */
 function nameOf(root: MappingNode): string {
   return [nameAt(root, ['kind']), nameAt(root, ['metadata', 'name'])].filter(Boolean).join(' ')
 }

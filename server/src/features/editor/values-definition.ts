@@ -1,4 +1,4 @@
-/** Leads from ".Values.web.port" in a template to the values files. */
+/** Implements Go to Definition from ".Values.web.port" in a template to the values files. */
 
 import type { ObjectPlace } from '../../analyzers/reference.ts'
 import type { Position } from '../../api/text.ts'
@@ -15,13 +15,13 @@ import { atKey } from '../../yaml/path.ts'
 
 export interface ValuesReference {
   keys: string[]
-  /** Otherwise it is only on the line of the cursor. */
+  /** False if the reference is merely on the cursor's line. */
   isAtCursor: boolean
 }
 
 /**
- * The keys of the ".Values" reference at a position. `position` counts from the first line of the document. In a
- * reference, only the keys up to the cursor count.
+ * Parses the ".Values" reference at a position, or else the first on its line. `position` is relative to the document's
+ * first line. Inside a reference, only the keys up to the cursor are returned.
  */
 export function valuesReferenceAt({ text, lineStarts }: YamlDocument, { line, character }: Position) {
   const references = [...text.slice(lineStarts[line], lineStarts[line + 1]).matchAll(/\.Values((?:\.\w+)+)/g)]
@@ -33,7 +33,10 @@ export function valuesReferenceAt({ text, lineStarts }: YamlDocument, { line, ch
   return { keys: count > 0 ? keys.slice(0, count) : keys, isAtCursor: atCursor !== undefined } satisfies ValuesReference
 }
 
-/** The place that sets a value. Mappings are merged, so each of them counts. If no file has the value, the keys above it. */
+/**
+ * Finds the definition of a chart value with the highest precedence. For a mapping, returns all definitions that Helm
+ * merges. If no file sets the value, falls back to its nearest parent key.
+ */
 export function findValuesDefinitions({ snapshot, objects }: OpenTarget, uri: string, keys: string[]): ObjectPlace[] {
   const project = snapshot.project()
   const path = resolvePath(uri)
@@ -57,8 +60,9 @@ interface Layer {
 }
 
 /**
- * The highest first; none if the release does not have the chart in this folder. A chart has the values of a subchart below
- * its name or alias, except for the global ones.
+ * Returns a release's values layers for the chart in `folder`, highest precedence first, or [] if the release does not
+ * include that chart. In a parent chart, a subchart's values are nested under its name or alias, except for global
+ * values.
  */
 function layersOf({ chart, release }: InstalledChart, folder: string, keys: string[]): Layer[] {
   const descend = (loaded: typeof chart.loaded): Layer[] => {
@@ -78,7 +82,10 @@ function layersOf({ chart, release }: InstalledChart, folder: string, keys: stri
   return [...given.reverse().map(values => ({ values, keys: top.keys })), ...inner]
 }
 
-/** The entry with the most of the keys. An argument of --set has no place. */
+/**
+ * Finds the entry in a layer that matches the longest prefix of the keys. Returns undefined for a --set argument, which
+ * has no source location.
+ */
 function entryIn({ values, keys }: Layer, { fileAt }: Project) {
   const file = 'file' in values ? fileAt(values.file.path) : undefined
   const at = file?.stream().documents.findLast(({ document }) => document.root)

@@ -8,14 +8,14 @@ import { createReader } from '../../objects/struct-reader.ts'
 import type { YamlStream } from '../../yaml/document.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
 
-/** The possible scopes for a position in a file. */
+/** The namespace and workload at a position, either of which can scope a `reach` query. */
 export interface WorkloadAtPosition {
   namespace?: string
   /** "shop/Deployment/web" */
   workload?: string
 }
 
-/** The workload that an object is, and its namespace, whatever its kind. */
+/** Returns the namespace of an object of any kind, and its address if it is a workload. */
 export function findWorkloadScopes(
   manifest: KubernetesObject | undefined,
   namespace = FILES_NAMESPACE,
@@ -26,7 +26,7 @@ export function findWorkloadScopes(
   return { namespace: objectNamespace(object), ...(workload && { workload: formatWorkloadAddress(workload) }) }
 }
 
-/** The object of any kind at a position, but not one that is embedded in it. */
+/** Finds the object of any kind at a position, ignoring objects embedded in strings. */
 export function findManifestAt(uri: string, stream: YamlStream, position: Position): KubernetesObject | undefined {
   const document = documentAt(stream, position)
   if (!document) return undefined
@@ -44,7 +44,7 @@ export const formatWorkloadAddress = ({
   name,
 }: Pick<Workload, 'namespace' | 'kind' | 'name'>): string => formatNamespacedName(namespace, `${kind}/${name}`)
 
-/** For a Namespace, its own name. */
+/** Returns an object's namespace or, for a Namespace, its name. */
 function objectNamespace({ root, path, kind }: KubernetesObject): string {
   const metadata = createReader(root, path).struct('metadata')
   return metadata?.text(kind === 'Namespace' ? 'name' : 'namespace') || FILES_NAMESPACE

@@ -11,20 +11,17 @@ interface OffsetEdit {
 
 /** A text to which fixes are applied one by one, as long as they do not touch each other. */
 export interface EditedText {
-  /** Returns false and changes nothing if one of the edits overlaps or touches an earlier one. */
+  /** Checks that none of the edits conflicts with an edit that was already added. */
   fits(edits: readonly TextEdit[]): boolean
   add(edits: readonly TextEdit[]): void
   result(): string
   moves(): MapOffset
 }
 
-/** The new position of an old offset: before and after text that was inserted exactly there. */
+/** Maps an old offset to the edited text. Returns two offsets, before and after, if text was inserted exactly there. */
 export type MapOffset = (offset: number) => number[]
 
-/**
- * Collects the edits of several fixes for one text. `fits` tells whether further edits would overlap those that are
- * taken.
- */
+/** Creates an accumulator for the non-overlapping edits of several fixes to one text. */
 export function createEditedText(text: string): EditedText {
   const lineStarts = lineStartsOf(text)
   const taken: OffsetEdit[] = []
@@ -38,11 +35,11 @@ export function createEditedText(text: string): EditedText {
       for (const edit of edits.map(toOffsets)) taken.splice(insertionIndex(taken, edit), 0, edit)
     },
     result: () => apply(text, taken),
-    moves: () => moving(taken),
+    moves: () => createOffsetMapper(taken),
   }
 }
 
-/** Edits of a file as edits of a document's own text. */
+/** Converts file-relative edits to document-relative edits. */
 export const toDocumentEdits = ({ line }: Pick<StreamDocument, 'line'>, edits: readonly TextEdit[]): TextEdit[] =>
   edits.map(({ range: { start, end }, newText }) => ({
     range: { start: { ...start, line: start.line - line }, end: { ...end, line: end.line - line } },
@@ -66,7 +63,7 @@ export function applyFixes(texts: ReadonlyMap<string, string>, fixes: readonly F
   }
 }
 
-function moving(sorted: readonly OffsetEdit[]): MapOffset {
+function createOffsetMapper(sorted: readonly OffsetEdit[]): MapOffset {
   /** How far the text after each edit moved. */
   const shifts: number[] = []
   for (const { start, end, newText } of sorted) shifts.push((shifts.at(-1) ?? 0) + newText.length - (end - start))
@@ -96,7 +93,10 @@ function isFree(sorted: readonly OffsetEdit[], edit: OffsetEdit): boolean {
   return (before === undefined || isEditBefore(before, edit)) && (after === undefined || isEditBefore(edit, after))
 }
 
-/** Insertions at the edge of another edit would have no defined order. */
+/**
+ * Checks whether `a` comes before `b` without conflict. An insertion must not touch another edit, because their order
+ * would be undefined.
+ */
 const isEditBefore = (a: OffsetEdit, b: OffsetEdit): boolean =>
   a.start === a.end || b.start === b.end ? a.end < b.start : a.end <= b.start
 

@@ -10,13 +10,13 @@ import { parseFirstDocument } from '../../yaml/open-file.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import { findTemplateParts } from '../../yaml/template/find-parts.ts'
 
-/** An effect of a change that the author has to decide about, and the affected lines of the file. */
+/** A risk of a fix (a behavior change that the author must approve), and the affected lines of the file. */
 export interface LocatedRisk {
   would: FixRisk
   lines: { first: number; last: number }
 }
 
-/** Compares a document with its changed version. */
+/** Returns a function that lists the risks of replacing a document with a new text. */
 export function createDocumentComparison(
   before: StreamDocument,
   options: CheckOptions,
@@ -37,7 +37,7 @@ export function createDocumentComparison(
     return objects.flatMap((old, i) => {
       const now = changed[i]
       if (now === undefined || isUntouched(old.object, now.object)) return []
-      // kube-apiserver rejects the whole document, whatever its objects say.
+      // With a syntax error, kube-apiserver rejects the whole document, so there is no old behavior to compare.
       const isBroken = before.document.problems.length > 0
       return isBroken ? correctionRisks(old.object, now.object) : risksOf(old, now, options)
     })
@@ -47,15 +47,17 @@ export function createDocumentComparison(
 const templateOf = ({ document: { template, text } }: StreamDocument): string =>
   template ? JSON.stringify(findTemplateParts(text).map(({ start, end }) => text.slice(start, end))) : ''
 
-/** Without aliases, an object only depends on its own text. */
+/**
+ * Checks whether an object is unchanged by comparing its text. That is only sufficient if the document has no anchors.
+ */
 const isUntouched = (a: KubernetesObject, b: KubernetesObject): boolean =>
   !a.document.text.includes('&') &&
   a.document.text.slice(a.root.start, a.root.end) === b.document.text.slice(b.root.start, b.root.end)
 
 const correctionRisks = (old: KubernetesObject, now: KubernetesObject): LocatedRisk[] =>
-  findRisksBeyondCorrection(old.root, now.root, old.path).map(risk => placed(old, risk))
+  findRisksBeyondCorrection(old.root, now.root, old.path).map(risk => locateRisk(old, risk))
 
-function placed(object: KubernetesObject, { would, at }: Risk): LocatedRisk {
+function locateRisk(object: KubernetesObject, { would, at }: Risk): LocatedRisk {
   const { start, end } = rangeOfPlace(object, { path: at, part: 'value' })
   return { would, lines: { first: start.line, last: end.line } }
 }
@@ -63,6 +65,6 @@ function placed(object: KubernetesObject, { would, at }: Risk): LocatedRisk {
 function risksOf({ object, analyzer }: SupportedObject, now: SupportedObject, options: CheckOptions): LocatedRisk[] {
   const server = resolveServerSettings(options)
   return listMinors(resolveVersionRange(options.kubernetesVersion, object)).flatMap(version =>
-    analyzer.risks(object, now.object, { ...server, version }).map(risk => placed(object, risk)),
+    analyzer.risks(object, now.object, { ...server, version }).map(risk => locateRisk(object, risk)),
   )
 }

@@ -7,8 +7,8 @@ import { applyFixes } from './apply-fixes.ts'
 import { fixTask } from './fix-texts.ts'
 
 /**
- * The edits of all safe fixes of a document, in lines counted from its own first one; `check` finds the problems of a
- * text. If one fix depends on another, the result is one edit from the first change to the last.
+ * Returns the edits for all safe fixes of a document, relative to its first line. `check` returns the problems of a
+ * text. If the fixes need several passes, the result is a single edit from the first change to the last.
  */
 export function* fixDocument(document: YamlDocument, check: (text: string) => Problem[]): Task<TextEdit[]> {
   const before = document.text
@@ -19,11 +19,16 @@ export function* fixDocument(document: YamlDocument, check: (text: string) => Pr
   const checkAll = (texts: { text: string }[]) => texts.flatMap(({ text }) => check(text))
   const { texts } = yield* fixTask([{ uri, text: before }], checkAll)
   const after = texts[0]?.text ?? before
-  return oneByOne(uri, before, fixes, after) ?? differenceOf(document, after)
+  return findSinglePassEdits(uri, before, fixes, after) ?? differenceOf(document, after)
 }
 
-/** The fixes' edits, if applying them once is enough. */
-function oneByOne(uri: string, before: string, fixes: readonly Fix[], after: string): TextEdit[] | undefined {
+/** Returns the fixes' individual edits if a single pass already produces `after`. */
+function findSinglePassEdits(
+  uri: string,
+  before: string,
+  fixes: readonly Fix[],
+  after: string,
+): TextEdit[] | undefined {
   const { applied, texts } = applyFixes(new Map([[uri, before]]), fixes)
   if (texts.get(uri) !== after) return undefined
   return applied.flatMap(({ edits }) => edits.map(({ range, newText }) => ({ range, newText })))

@@ -1,19 +1,22 @@
 import type { Fix, Problem } from '../../api/problem.ts'
 
-/** One document of a file. Advice in one does not affect another. */
+/** Identifies a problem's document. Fixes in different documents are treated as independent. */
 export const documentKey = ({ uri, document }: Problem): string => JSON.stringify([uri, document])
 
-/** Problems that the API server or a YAML parser reports, also in the words of another rule. Everything else is advice. */
+/**
+ * Checks whether kube-apiserver or a YAML parser would report the problem, regardless of its rule ID. All other
+ * problems are advisory.
+ */
 export const isServerProblem = ({ rule, apiServer }: Problem): boolean =>
   apiServer !== undefined || rule.startsWith('yaml/')
 
-/** The problems that people see, without those that only follow from another problem. */
+/** Checks that a problem is not just a consequence of another problem. Only root causes are shown to users. */
 export const isRootCause = ({ tags }: Problem): boolean => !tags?.includes('consequence')
 
 /**
- * The fixes to apply before the files are checked again. Fields and objects that the server ignores or rejects come
- * first, because advice is computed without them. Then the advice of one rule at a time, because one fix can change the
- * basis of another.
+ * Chooses the fixes for the next pass, per document. Fixes for fields and objects that kube-apiserver ignores or
+ * rejects come first, because advisory rules do not see those. Advisory fixes follow one rule at a time, because one
+ * fix can invalidate another.
  */
 export function chooseNextFixes(problems: readonly Problem[], wantedFixes: (problem: Problem) => Fix[]): Fix[] {
   const rounds = new Map<string, string>()
@@ -34,5 +37,5 @@ export function chooseNextFixes(problems: readonly Problem[], wantedFixes: (prob
   return fixes
 }
 
-/** Represents all rules of the API server at once. No advice has this id. */
+/** A sentinel rule ID for the pass that fixes all kube-apiserver problems at once. */
 const SERVER = ''

@@ -41,8 +41,8 @@ export function withFixSafety({ title, preferred, edits }: ProposedFix, findRisk
 }
 
 /**
- * Finds what each fix would change in meaning. Fixes with the same edits, such as those of a key that many rules merge,
- * are evaluated together.
+ * Finds the risk of each fix, evaluating fixes with identical edits only once. Such duplicates arise when many rules
+ * include the same key through a YAML merge.
  */
 function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
   const byEdits = new Map<string, Fix>()
@@ -62,8 +62,8 @@ function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options:
 }
 
 /**
- * Tries all fixes at once. If the result is not safe, only the fixes at the affected place are tried in smaller groups,
- * so that the document is not read once for each fix.
+ * Finds the risk of each fix without reparsing the document per fix. Applies all fixes at once, and if the result is
+ * not safe, bisects the fixes near the affected lines.
  */
 function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
   const verdicts = new Map<Fix, FixRisk | undefined>()
@@ -98,7 +98,7 @@ function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: 
   return verdicts
 }
 
-/** The text with the safe fixes, and with those of the others that do not overlap them or each other. */
+/** Applies the safe fixes, and then as many of `others` as fit without overlapping. `applied` lists only the latter. */
 function applyTo(place: StreamDocument, safe: readonly Fix[], others: readonly Fix[]) {
   const edited = createEditedText(place.document.text)
   const applied = [...safe, ...others].filter(({ edits }) => {
@@ -111,8 +111,8 @@ function applyTo(place: StreamDocument, safe: readonly Fix[], others: readonly F
 }
 
 /**
- * Leaves out the fixes that cause a change in meaning. A single fix at an affected place is the cause. Of several, the
- * first half is tried again.
+ * Performs one bisection step and returns the fixes to try again. If only one fix is near a risk, the risk is recorded
+ * for it in `verdicts`. Of several suspects, the first half is kept.
  */
 function withoutRisky(tried: readonly Fix[], risks: readonly LocatedRisk[], verdicts: Map<Fix, FixRisk | undefined>) {
   const dropped = new Set<Fix>()
@@ -131,7 +131,7 @@ function withoutRisky(tried: readonly Fix[], risks: readonly LocatedRisk[], verd
 
 const firstLine = ({ edits }: Fix): number => edits[0]?.range.start.line ?? 0
 
-/** The elements that begin in the lines, found by binary search. */
+/** Returns the fixes that start in a line range, using binary search. */
 function fixesIn(byLine: readonly Fix[], first: number, last: number): Fix[] {
   let low = 0
   let high = byLine.length

@@ -14,7 +14,7 @@ export interface FixedTexts {
   problems: Problem[]
   /** The titles of the applied fixes, by URI. */
   fixed: Map<string, string[]>
-  /** Files that a fix would have made worse. They keep their version before it. */
+  /** The files that a fix would have made worse. That fix and all later fixes are skipped for them. */
   rejected: string[]
 }
 
@@ -27,13 +27,13 @@ export interface FixSettings {
 
 type Check = (texts: SourceText[]) => Problem[]
 
-/** `fixTask` without pauses. */
+/** The synchronous version of `fixTask`. */
 export const fixTexts = (texts: readonly SourceText[], check: Check, settings?: FixSettings): FixedTexts =>
   runSync(fixTask(texts, check, settings))
 
 /**
- * Applies the safe fixes of the current problems, each once. This takes several passes, because a fix may need the
- * place of another. Problems that only appear in later passes are reported and left to the author. There is a step for each time that the texts are checked.
+ * Applies the safe fixes of the initial problems, each at most once. This takes several passes, because fixes can
+ * overlap. Problems that first appear in a later pass are reported but not fixed. The task yields after each recheck.
  */
 export function* fixTask(
   texts: readonly SourceText[],
@@ -71,12 +71,12 @@ const textsByUri = (texts: readonly SourceText[]): Map<string, string> =>
 interface Pass {
   applied: readonly Fix[]
   moves: ReadonlyMap<string, MapOffset>
-  /** false: another pass would have the same result. */
+  /** False if another pass would have the same result. */
   isChanged: boolean
 }
 
 /**
- * Applies one round of fixes and checks the result. If a file gets worse, half of its fixes are left out, until none
+ * Applies one pass of fixes and rechecks the files. If a file gets worse, its fixes are halved repeatedly until no file
  * does.
  */
 function* fixOnce(state: FixedTexts, fixes: readonly Fix[], check: Check): Task<Pass> {
@@ -111,7 +111,10 @@ function accept(state: FixedTexts, applied: readonly Fix[], texts: SourceText[],
   state.problems = problems
 }
 
-/** Two correct fixes can conflict, for example if both add the same key. The next pass tries the second half again. */
+/**
+ * Keeps only the first half of the fixes for each worsened file. Two correct fixes can conflict, for example if both
+ * add the same key. The next pass retries the second half.
+ */
 function withFirstHalf(fixes: readonly Fix[], broken: ReadonlySet<string>): Fix[] {
   const touches = ({ edits }: Fix) => edits.some(({ uri }) => broken.has(uri))
   const kept = new Set(

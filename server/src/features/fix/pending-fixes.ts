@@ -2,19 +2,25 @@ import type { Problem } from '../../api/problem.ts'
 import { lineStartsOf } from '../../yaml/lines.ts'
 import type { MapOffset } from './apply-fixes.ts'
 
-/** A problem that was reported before the first fix. Other fixes can change its message, but not its rule and place. */
+/**
+ * A problem that was reported before the first fix. It is tracked by rule and position, because other fixes can change
+ * its message.
+ */
 interface ProblemToFix {
   uri: string
   rule: string
-  /** The offsets of its place in the current text: two if text was inserted exactly there, one on each side of it. */
+  /**
+   * The possible start offsets in the current text. If text was inserted exactly at the start, both sides of the
+   * insertion are listed.
+   */
   starts: readonly number[]
 }
 
-/** The problems that can be fixed: those that were reported at first, each once. */
+/** The initially reported problems that have not been fixed yet. */
 export interface PendingFixes {
-  /** Filters the problems that are on the agenda. The first call adds all of them. */
+  /** Returns the given problems that are still pending. The first call registers all of them. */
   find(problems: readonly Problem[], texts: ReadonlyMap<string, string>): ReadonlySet<Problem>
-  /** Removes the problems that are now fixed from the agenda, and adjusts the places of the others to the edits. */
+  /** Removes the fixed problems, and shifts the remaining offsets to follow the edits. */
   next(fixed: readonly Problem[], moves: ReadonlyMap<string, MapOffset>): void
 }
 
@@ -52,7 +58,7 @@ function itemsOf(problems: readonly Problem[], texts: ReadonlyMap<string, string
   )
 }
 
-/** The item for each problem. An item represents one problem. */
+/** Matches current problems to pending items by file, rule and offset. Each item matches at most one problem. */
 function match(
   problems: ReadonlyMap<Problem, ProblemToFix>,
   items: readonly ProblemToFix[],

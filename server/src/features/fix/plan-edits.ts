@@ -6,7 +6,10 @@ import { addDocumentsAfter } from '../../yaml/edit/new-document.ts'
 import { editsForChanges } from '../../yaml/edit.ts'
 import { toHostFileEdits } from '../../yaml/embedded.ts'
 
-/** The edits of a plan and of the object that it adds; [] if they cannot be made safely. */
+/**
+ * Converts a fix plan to text edits, including new objects and changes to the embedding document. Returns [] if the
+ * edits cannot be made safely.
+ */
 export function planEdits(object: KubernetesObject, plan: Pick<FixPlan, 'changes' | 'beside' | 'outer'>): TextEdit[] {
   const objectEdits = editObjectFile(object, plan)
   const { embedding } = object
@@ -21,8 +24,8 @@ export function planEdits(object: KubernetesObject, plan: Pick<FixPlan, 'changes
 }
 
 /**
- * The text edits for a fix in the object's own file. `beside` are new objects, which go into the next list items or
- * the next documents. Returns none if a part of the fix cannot be written.
+ * Returns the text edits for changes to the object itself. The new objects in `beside` are inserted after it, as list
+ * items or documents. Returns [] if any part of the fix cannot be written.
  */
 function editObjectFile(
   object: KubernetesObject,
@@ -37,14 +40,14 @@ function editObjectFile(
   if (!beside) return toHostFileEdits(object, editsOf(changes))
   const index = path.at(-1)
   if (typeof index === 'number') {
-    const behind = beside.map(value => ({ op: 'append' as const, path: path.slice(0, -1), index: index + 1, value }))
-    return toHostFileEdits(object, editsOf([...changes, ...behind]))
+    const additions = beside.map(value => ({ op: 'append' as const, path: path.slice(0, -1), index: index + 1, value }))
+    return toHostFileEdits(object, editsOf([...changes, ...additions]))
   }
-  // The object is embedded in another one, which cannot contain a second one.
+  // The object is the value of a field in another object, so there is no room for a sibling.
   if (path.length > 0) return []
   const innerEdits = editsOf(changes)
-  const behind = addDocumentsAfter(document, beside)
-  return behind.length === 0 || (innerEdits.length === 0 && changes.length > 0)
+  const additions = addDocumentsAfter(document, beside)
+  return additions.length === 0 || (innerEdits.length === 0 && changes.length > 0)
     ? []
-    : toHostFileEdits(object, [...innerEdits, ...behind])
+    : toHostFileEdits(object, [...innerEdits, ...additions])
 }

@@ -12,21 +12,22 @@ interface Errors {
 
 /** The URIs of files that fixes have made worse. Their old version is kept. */
 export function findWorsenedFiles(before: readonly Problem[], after: readonly Problem[]): Set<string> {
-  const were = countErrorsByDocument(before)
-  const broken = [...countErrorsByDocument(after)].filter(([key, errors]) => isWorse(were.get(key), errors))
+  const errorsBefore = countErrorsByDocument(before)
+  const broken = [...countErrorsByDocument(after)].filter(([key, errors]) => isWorse(errorsBefore.get(key), errors))
   return new Set(broken.map(([, { uri }]) => uri))
 }
 
 /**
- * Whether a document has more errors than before. They are compared by number, not by place, because removing a rule
- * moves all that follow.
+ * Checks whether fixes made a document worse. Errors are compared by count rather than position, because removing a
+ * rule shifts everything after it.
  */
 function isWorse(before: Errors | undefined, after: Errors): boolean {
   const grown = [...after.byRule].filter(([rule, count]) => count > (before?.byRule.get(rule) ?? 0))
   if (grown.some(([rule]) => rule.startsWith('yaml/'))) return true
-  // Rejected, although the server accepted it before.
+  // kube-apiserver accepted the document before, and now rejects it.
   if (after.fatal > 0 && !before?.fatal) return true
-  // Correcting a field's name can reveal errors in its value. If all fields were known, there is nothing to reveal.
+  // Correcting a field name can reveal errors in its value, so new errors only count if there were no kube-apiserver
+  // errors before.
   return grown.length > 0 && !before?.server
 }
 

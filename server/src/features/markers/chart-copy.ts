@@ -1,4 +1,7 @@
-/** Most operators keep a copy of their generated role in a chart, by hand. It falls behind, and their users get a 403. */
+/**
+ * Most operators maintain a manual copy of their generated role in a Helm chart. When that copy is outdated, the
+ * chart's users get a 403.
+ */
 
 import { createGrantTest, splitGrantedRules, withoutResourceNames } from '../../analyzers/rbac/markers/permissions.ts'
 import type { IndexedRole } from '../../analyzers/rbac/model.ts'
@@ -22,10 +25,12 @@ export interface ChartCopy {
   roles: readonly IndexedRole[]
 }
 
-/** A chart is the operator's if it grants at least this share of the generated role. */
-const LEAST_SHARE = 0.5
+/**
+ * A chart is assumed to belong to the operator if it grants at least this share of the generated role's permissions.
+ */
+const MIN_GRANTED_SHARE = 0.5
 
-/** For each generated role, the chart that grants the most of it. */
+/** Finds, for each generated role, the chart that grants most of its permissions. */
 export function* findChartCopies(snapshot: Snapshot, options: CheckOptions): Task<ChartCopy[]> {
   const generatedRoles = snapshot.memo(listGeneratedRoles)
   const releases = generatedRoles.length > 0 ? yield* renderChartsWithRoles(snapshot, options) : []
@@ -33,7 +38,7 @@ export function* findChartCopies(snapshot: Snapshot, options: CheckOptions): Tas
     const wanted = permissionsOfRole(generated)
     const countIn = (release: ChartTarget) => wanted.filter(createChartTest(release)).length
     const [release] = releases.toSorted((a, b) => countIn(b) - countIn(a) || compareChartVersions(b.chart, a.chart))
-    return release && countIn(release) >= LEAST_SHARE * wanted.length
+    return release && countIn(release) >= MIN_GRANTED_SHARE * wanted.length
       ? { generated, release, roles: boundRoles(release) }
       : []
   })
@@ -48,11 +53,17 @@ function* renderChartsWithRoles(snapshot: Snapshot, options: CheckOptions): Task
   return yield* mapTask(shipped, chart => chart.deploy(toReleaseOptions(options)))
 }
 
-/** A chart puts the name of its release into the names of objects, so names are not compared. */
+/**
+ * Splits a role into single permissions. resourceNames are ignored, because charts put the release name into object
+ * names.
+ */
 const permissionsOfRole = ({ role }: GeneratedRole): GrantedRule[] =>
   splitGrantedRules(role.model.rules.map(withoutResourceNames))
 
-/** The roles that a chart offers to people, such as those for "view" and "edit", do not help the operator. */
+/**
+ * Returns the roles that a chart binds to service accounts. Roles meant for people, such as those for "view" and
+ * "edit", do not help the operator.
+ */
 const boundRoles = memoizeByObject((release: ChartTarget): IndexedRole[] => {
   const index = indexRbac(appliedObjects(release).filter(({ kind = '' }) => ROLES_AND_BINDINGS.includes(kind)))
   const bindings = index.bindings.filter(({ model }) => model.subjects.some(({ kind }) => kind === 'ServiceAccount'))
@@ -68,7 +79,7 @@ export const createChartTest = memoizeByObject((release: ChartTarget) =>
   createGrantTest(boundRoles(release).flatMap(({ model }) => model.rules.map(withoutResourceNames))),
 )
 
-/** The permissions of the generated role that no chart of the repository grants, with any switch. */
+/** Finds the generated role's permissions that no chart in the repository grants, even with its toggles enabled. */
 export function* findMissingInCharts(
   { generated }: ChartCopy,
   snapshot: Snapshot,
@@ -83,7 +94,7 @@ export function* findMissingInCharts(
     const { renderings, unreached } = yield* release.coverKinds(ROLES_AND_BINDINGS)
     for (const { set } of renderings)
       if (missing.length > 0) missing = withoutGranted(missing, yield* release.withValues(set))
-    // A text that no values enable, or a template that fails, may still have the permission.
+    // Template code that could not be enabled or rendered may still grant the permission.
     const unknownTexts = [
       ...unreached.map(({ file, statement }) => file.text().slice(statement.start, statement.end)),
       ...release.gaps.flatMap(gap => failedTemplateOf(gap) ?? []),

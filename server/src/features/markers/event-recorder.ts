@@ -27,7 +27,7 @@ import { readPodTexts } from '../../cluster/read-containers.ts'
 import { ruleDocsPath } from '../../rules/rule-page.ts'
 import { type ChartTarget, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { getClusterPart } from '../../workspace/cluster.ts'
-import { foldersAround } from '../../workspace/gitops/repository.ts'
+import { listAncestorFolders } from '../../workspace/gitops/repository.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
@@ -46,7 +46,7 @@ interface RecorderCall {
   span: Span
 }
 
-/** At most one problem for each Go module, at its first call. */
+/** Reports missing event recorder permissions once per Go module, at the first recorder call. */
 export function findRecorderProblems(snapshot: Snapshot, options: CheckOptions): Problem[] {
   const calls = listFirstCalls(snapshot)
   if (calls.length === 0) return []
@@ -67,12 +67,13 @@ export function findRecorderProblems(snapshot: Snapshot, options: CheckOptions):
 
 const callInFile = memoizeByObject((file: SourceFile) => findRecorderCall(file.text()))
 
+/** Finds the first recorder call in each Go module whose controller-runtime version has the new event recorder. */
 function listFirstCalls({ files, nameOf }: Snapshot): RecorderCall[] {
   const goFiles = [...files.values()].filter(({ path }) => isGoFile(path) && isGoSource(nameOf(path)))
   const modules = new Map(
     goFiles.filter(({ path }) => isGoModuleFile(path)).map(file => [resolvePath(file.path, '..'), file]),
   )
-  const moduleOf = ({ path }: SourceFile) => foldersAround(path).flatMap(folder => modules.get(folder) ?? [])[0]
+  const moduleOf = ({ path }: SourceFile) => listAncestorFolders(path).flatMap(folder => modules.get(folder) ?? [])[0]
   const calls = goFiles
     .filter(file => hasNewRecorder(moduleOf(file)?.text() ?? ''))
     .toSorted((a, b) => a.path.localeCompare(b.path))
@@ -111,7 +112,10 @@ const listRules = ({ rules }: GrantedRole): GrantedRule[] => rules.map(({ rule }
 const mentionsEventsGroup = ({ chart }: ChartTarget): boolean =>
   chart.files.some(file => file.text().includes(EVENTS_GROUP))
 
-/** The rules that other values add to a chart. Text that no values enable, or that cannot be rendered, may have the permission too. */
+/**
+ * Returns the workloads' RBAC rules with a chart's toggles enabled. `hasUnknownRule` is true if template code that
+ * could not be enabled or rendered mentions the events API group.
+ */
 function* renderDisabledRules(release: ChartTarget): Task<{ rules: GrantedRule[]; hasUnknownRule: boolean }> {
   const { renderings, unreached } = yield* release.coverKinds(ROLES_AND_BINDINGS)
   const variants = yield* mapTask(renderings, ({ set }) => release.withValues(set))
@@ -136,7 +140,10 @@ const listRolesOfWorkloads = memoizeByObject((target: Target): GrantedRole[] => 
     .map(index.roleOf)
 })
 
-/** Prefers the generated role whose markers are in the file of the call, and then the role with the most markers. */
+/**
+ * Adds rules to the markers and their generated role. Prefers the role with markers in the calling file, and then the
+ * role with the most markers.
+ */
 function editMarkerAndRole(
   rules: readonly GrantedRule[],
   call: RecorderCall,
@@ -152,7 +159,10 @@ function editMarkerAndRole(
 
 const CORE_EVENTS: GrantedRule = { apiGroups: [''], resources: ['events'], verbs: [] }
 
-/** Prefers a role with the events of the old recorder, and then the role with the most rules. */
+/**
+ * Adds rules to the best editable role. Prefers a role that already covers core events (used by the old recorder), and
+ * then the role with the most rules.
+ */
 function editBestRole(rules: readonly GrantedRule[], roles: readonly IndexedRole[], snapshot: Snapshot): FileEdit[] {
   const hasEvents = (role: IndexedRole) => Number(rulesOnResource(role, CORE_EVENTS).length > 0)
   const ranked = roles.toSorted((a, b) => hasEvents(b) - hasEvents(a) || b.model.rules.length - a.model.rules.length)
@@ -174,7 +184,7 @@ function toFixes(rules: readonly GrantedRule[], fileEdits: readonly FileEdit[], 
 }
 
 function toProblem({ file, span }: RecorderCall, missing: readonly Requirement[], fixes: Fix[]): Problem {
-  // Without "create", the consequence of a missing "patch" says nothing new.
+  // Describe only the first consequence: if "create" is missing, a missing "patch" makes no further difference.
   const verbs = missing.flatMap(({ rule }) => rule.verbs ?? [])
   const merged = missing.slice(0, 1).map(first => ({ ...first, rule: { ...first.rule, verbs } }))
   return {

@@ -1,4 +1,6 @@
-/** The markers in the Go files of a snapshot, and the roles that controller-gen has generated from them. */
+/**
+ * Finds the kubebuilder RBAC markers in a snapshot's Go files, and the roles that controller-gen generated from them.
+ */
 
 import { matchRolesToMarkerFiles } from '../../analyzers/rbac/markers/match-roles.ts'
 import { isEffectiveMarker, type Marker, parseMarkers } from '../../analyzers/rbac/markers/parse.ts'
@@ -23,7 +25,7 @@ export interface LocatedMarker {
 }
 
 export interface GeneratedRole {
-  /** As it is written. */
+  /** The role as written in its file, before any kustomize build. */
   role: IndexedRole
   markers: readonly LocatedMarker[]
 }
@@ -32,7 +34,9 @@ const markersOfFile = memoizeByObject((file: SourceFile): LocatedMarker[] =>
   mayHaveGoMarkers(file.text()) ? parseMarkers(file.text()).map(marker => ({ file, marker })) : [],
 )
 
-/** For `snapshot.memo`. Also the markers that controller-gen ignores or rejects. */
+/**
+ * Lists all RBAC markers, including markers that controller-gen ignores or rejects. Call it through `snapshot.memo`.
+ */
 export const listMarkers = ({ files, nameOf }: Snapshot): LocatedMarker[] =>
   [...files.values()].filter(({ path }) => isGoFile(path) && isGoSource(nameOf(path))).flatMap(markersOfFile)
 
@@ -55,8 +59,8 @@ export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
 }
 
 /**
- * Adds the other markers of a role's Go packages. A new controller has nothing in the role yet. It counts if its
- * package has the markers of only this role.
+ * Extends a role's markers to all markers in the same Go packages, unless another role also uses the package. This
+ * covers a new controller whose permissions are not in the role yet.
  */
 function withWholePackages(
   generated: GeneratedRole,
@@ -75,7 +79,7 @@ function withWholePackages(
 export const rulesOfMarkers = (markers: readonly LocatedMarker[]): GrantedRule[] =>
   markers.map(({ marker }) => marker.rule)
 
-/** The generator writes no template code. */
+/** Returns the roles in a file that controller-gen may have generated. Files with template code are excluded. */
 const rolesOfFile = memoizeByObject((file: SourceFile) => {
   if (
     isGoFile(file.path) ||
@@ -95,7 +99,7 @@ const rolesOfFile = memoizeByObject((file: SourceFile) => {
   })
 })
 
-/** controller-gen starts its file with "---", and sorts the rules by API group and the verbs of each rule. */
+/** Checks whether rules are ordered as controller-gen writes them: by API group, and with sorted verbs. */
 function areSortedLikeGenerated(rules: IndexedRole['model']['rules']): boolean {
   const isSorted = (texts: readonly string[]) => texts.toSorted().join() === texts.join()
   return (
@@ -103,13 +107,13 @@ function areSortedLikeGenerated(rules: IndexedRole['model']['rules']): boolean {
   )
 }
 
-/** `object` can also be what a kustomization builds from the role. */
+/** Finds the generated role for an object, which can be the role as written or as built by kustomize. */
 export function findGeneratedRole(object: KubernetesObject, snapshot: Snapshot): GeneratedRole | undefined {
   if (!object.kind?.endsWith('Role') || object.rendered) return undefined
   return snapshot.memo(listGeneratedRoles).find(({ role }) => role.object.outer === object.outer)
 }
 
-/** The markers that give a part of a rule. */
+/** Finds the markers that grant any part of a rule. */
 export function findMarkersForRule(rule: GrantedRule, { markers }: GeneratedRole): LocatedMarker[] {
   const isInRule = createGrantTest([rule])
   return markers.filter(({ marker }) => splitGrantedRule(marker.rule).some(isInRule))
@@ -126,7 +130,7 @@ export function rangeInFile(file: SourceFile, { start, end }: Span): Range {
   return { start: positionOf(start), end: positionOf(end) }
 }
 
-/** "internal/controller/oven.go:31" */
+/** Formats a marker's location like "internal/controller/oven.go:31". */
 export const formatMarkerPlace = ({ file, marker }: LocatedMarker, { nameOf }: Snapshot): string =>
   `${nameOf(file.path)}:${rangeInFile(file, marker).start.line + 1}`
 

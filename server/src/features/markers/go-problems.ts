@@ -39,7 +39,7 @@ import {
   rulesOfMarkers,
 } from './generated-roles.ts'
 
-/** The rules for roles that find an entry which grants nothing. They also run on what the markers give. */
+/** The RBAC rule IDs that report role entries that grant nothing. These rules also run on markers. */
 export const DEAD_ENTRY_RULES: readonly string[] = [
   'rbac/unknown-resource',
   'rbac/unknown-verb',
@@ -64,7 +64,10 @@ function findMarkerProblems(snapshot: Snapshot, options: CheckOptions): Problem[
   ]
 }
 
-/** Whether a comment disables a problem of a marker. The comments are those of YAML, with "//" in place of "#". */
+/**
+ * Checks whether a comment disables a problem in a Go file. The directives are the same as in YAML, with "//" instead
+ * of "#".
+ */
 function isDisabled({ uri, rule, range }: Problem, { files }: Snapshot): boolean {
   const lines = files.get(uri)?.text().split('\n') ?? []
   const disables = (line: string | undefined, directive: string) => {
@@ -96,7 +99,7 @@ function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake
   const mistakeOf = ({ marker, file }: LocatedMarker) => {
     if (isReadByGenerator(marker))
       return findArgumentMistake(marker) ?? findWrongCustomGroup(marker, definitions, isNamed)
-    // Nothing is lost if other markers give the same.
+    // An ignored marker is harmless if other markers grant the same permissions.
     const permissions = splitGrantedRule(marker.rule)
     return permissions.length > 0 && permissions.every(isGranted)
       ? undefined
@@ -110,10 +113,7 @@ function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake
   return [...inSyntax, ...findDeadEntries(wellFormed, snapshot, options)]
 }
 
-/**
- * Finds the entries of markers that match no request. The markers become the rules of one role, which is checked like
- * any other.
- */
+/** Finds marker entries that match no request, by building a synthetic ClusterRole from the markers and checking it. */
 function findDeadEntries(
   markers: readonly LocatedMarker[],
   snapshot: Snapshot,
@@ -145,7 +145,9 @@ function findDeadEntries(
   })
 }
 
-/** Translates the fix of a rule into one of its marker. Only a fix that replaces items can be made in a marker. */
+/**
+ * Translates a fix for a role's rule into a fix for its marker. Only fixes that replace list items can be translated.
+ */
 function asFixOfMarker({ fixes = [] }: Finding, marker: Marker): MarkerMistake['fix'] {
   const toEdit = (change: Change): SpanEdit[] => {
     const [, , list, index] = change.path
@@ -192,7 +194,7 @@ function toProblem(rule: string, { file }: LocatedMarker, { span, severity, mess
   }
 }
 
-/** Returns whether a permission comes from a marker that has a problem of its own. */
+/** Returns a predicate for permissions that come from a marker entry that is already reported as a mistake. */
 export function createMarkerFaultTest(snapshot: Snapshot, options: CheckOptions): (permission: GrantedRule) => boolean {
   const deadItems = findMistakes(snapshot, options).flatMap(({ located: { marker }, mistake }) =>
     isEffectiveMarker(marker)

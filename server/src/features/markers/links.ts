@@ -1,4 +1,4 @@
-/** Leads from the rules of a generated role to their markers. */
+/** Links the rules of a generated role to their kubebuilder markers. */
 
 import type { StepDraft } from '../../analyzers/explanation.ts'
 import { LIST_ARGUMENTS } from '../../analyzers/rbac/markers/parse.ts'
@@ -18,11 +18,14 @@ import { findGeneratedRole, findMarkersForRule, formatMarkerPlace, rangeInFile }
 export interface MarkerLink {
   uri: string
   range: Range
-  /** "internal/controller/oven.go:31" */
+  /** The location for display, such as "internal/controller/oven.go:31". */
   place: string
 }
 
-/** The markers of the rule that contains a path. For an item of one of its lists, only those that have this item. */
+/**
+ * Returns links to the markers that generate the rule at a path. If the path points to a list item, such as a verb,
+ * only markers with that item are returned.
+ */
 export function markerLinksAt(object: KubernetesObject, path: Path, snapshot: Snapshot | undefined): MarkerLink[] {
   const [field, ruleIndex, list, itemIndex] = path.slice(object.path.length)
   const generated = snapshot && field === 'rules' ? findGeneratedRole(object, snapshot) : undefined
@@ -38,7 +41,10 @@ export function markerLinksAt(object: KubernetesObject, path: Path, snapshot: Sn
   }))
 }
 
-/** The markers of a step's rule that are about the resource of a request, or else all of that rule. */
+/**
+ * Returns trace steps that link a rule to its markers. If the rule lists the requested resource, only the markers for
+ * that resource are linked.
+ */
 export function markerSteps(
   object: KubernetesObject,
   step: StepDraft,
@@ -58,7 +64,7 @@ export function markerSteps(
   }))
 }
 
-/** For Go to Definition. `position` counts from the first line of the file. */
+/** Returns the marker links for Go to Definition. `position` is relative to the file. */
 export function markerLinksAtPosition(
   uri: string,
   stream: YamlStream,

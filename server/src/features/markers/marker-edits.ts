@@ -1,4 +1,7 @@
-/** An edit of a generated role only lasts if its markers change with it. */
+/**
+ * Edits kubebuilder markers together with their generated role. Otherwise the next controller-gen run would undo the
+ * edit.
+ */
 
 import type { ObjectEdit } from '../../analyzers/candidate-edit.ts'
 import { joinGrantedRules } from '../../analyzers/rbac/diff/join-rules.ts'
@@ -24,7 +27,10 @@ import {
   rulesOfMarkers,
 } from './generated-roles.ts'
 
-/** What the markers of a role lack of some rules, each part with the marker that it belongs next to. */
+/**
+ * Returns the parts of `rules` that no marker grants yet, each with the most similar existing marker as its insertion
+ * point.
+ */
 function planMarkers(rules: readonly GrantedRule[], { markers }: Pick<GeneratedRole, 'markers'>) {
   const isMarked = createGrantTest(rulesOfMarkers(markers))
   const perFile = groupBy(markers, ({ file }) => file)
@@ -46,7 +52,10 @@ export const editMarkers = (rules: readonly GrantedRule[], generated: Pick<Gener
     ...addToMarkers(rule, marker, file.text()),
   }))
 
-/** What is left to do by hand after rules were added to roles. `snapshot` is that before the edit. */
+/**
+ * Returns the manual steps that remain after rules were added to roles, such as running controller-gen. `snapshot` is
+ * the state before the edit.
+ */
 export function* adviseOnMarkers(
   edits: readonly ObjectEdit[],
   snapshot: Snapshot,

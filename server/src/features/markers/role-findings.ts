@@ -1,4 +1,7 @@
-/** The problems that markers cause in YAML: a generated role with more than its markers, and a chart with less. */
+/**
+ * Reports YAML that is out of sync with kubebuilder markers: a generated role that grants more than its markers, or a
+ * chart that grants less than the generated role.
+ */
 
 import type { Finding } from '../../analyzers/finding.ts'
 import { listRoleExtensions } from '../../analyzers/rbac/allow/extend-role.ts'
@@ -73,13 +76,13 @@ function findUnmarkedRules(role: IndexedRole, snapshot: Snapshot): RoleFinding[]
 
 interface Drift {
   document: YamlDocument
-  /** Its places are spans of that document. */
+  /** The finding's spans are relative to `document`. */
   finding: Finding
 }
 
 /**
- * Finds where charts grant less than the generated roles. Call it through `snapshot.memo`. All documents of all charts
- * ask for the same search.
+ * Returns a cached search for charts that grant less than the generated roles. Call it through `snapshot.memo`, because
+ * every chart document needs the same result.
  */
 function createDriftFinder(snapshot: Snapshot): (options: CheckOptions) => Task<Drift[]> {
   const search = memoize((kubernetesVersion: string | undefined) =>
@@ -101,8 +104,8 @@ function createDriftFinder(snapshot: Snapshot): (options: CheckOptions) => Task<
 }
 
 /**
- * The finding for permissions that a chart lacks. The problem is at the chart's role that is most like the generated
- * one. If a helper prints its rules, it is there.
+ * Creates the finding for permissions that a chart lacks. It is placed on the chart's role that is most similar to the
+ * generated role, or in the named template that renders that role's rules.
  */
 function describeDrift(
   { generated, release, roles }: ChartCopy,
@@ -136,7 +139,10 @@ function describeDrift(
   return [{ document: place.document, finding }]
 }
 
-/** The edits as those of their document, and the line of the first one. undefined unless they are all in one document. */
+/**
+ * Converts file edits to document-relative edits, with a span on the line of the first edit. Returns undefined unless
+ * all edits are in one document.
+ */
 function placeInDocument(edits: readonly FileEdit[], { files }: Snapshot) {
   const [first] = edits
   const documentAt = ({ uri, span }: FileEdit) =>

@@ -1,4 +1,4 @@
-/** The answers to a request, with paths in the objects instead of ranges. */
+/** Computes the answers to a request as drafts, which refer to object paths instead of source ranges. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
@@ -44,7 +44,7 @@ export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isB
   auditPolicies?: readonly SupportedObject[]
 }
 
-/** An answer, and what it says about its targets. */
+/** An answer. `about` lazily computes its provenance: the targets and assumptions that it is based on. */
 export type DeployedAnswer = ExplanationDraft & { about(): Task<AnswerProvenance> }
 
 /** The analyzers that answer a request, in the order of their answers. */
@@ -54,7 +54,8 @@ export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
 }
 
 /**
- * Asks each analyzer that can answer the request. Audit policies answer on their own, and the others for a target.
+ * Queries each analyzer that applies to the request. Audit policies are evaluated individually, and all other kinds
+ * within the selected targets.
  */
 export function* answerRequest(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
   const asked = (options.asked ?? analyzers).filter(
@@ -63,21 +64,21 @@ export function* answerRequest(request: Request, snapshot: Snapshot, options: An
   const answersByAnalyzer = yield* mapTask(asked, analyzer =>
     (analyzer.relations ? askTargets : askAuditPolicies)(request, analyzer, snapshot, options),
   )
-  // Next to an audit policy, "denied" is only of interest if the files have anything about RBAC.
+  // If an audit policy answers and the files have no RBAC objects, omit the uninformative RBAC denial.
   const isAudited = answersByAnalyzer.some(([first]) => first?.kind === 'audit-policy')
   const hasObjects = (analyzer: Analyzer) => snapshot.written().deployed(analyzer).objects.length > 0
   const answers = asked.flatMap((analyzer, i) =>
     isAudited && analyzer.relations && !hasObjects(analyzer) ? [] : (answersByAnalyzer[i] ?? []),
   )
-  // Whoever pastes a 403 asks why it was denied, so that comes before the level at which it was logged.
+  // A user who pastes a 403 wants to know why it was denied, so the audit level comes last.
   const isAudit = ({ kind }: DeployedAnswer) => Number(kind === 'audit-policy')
   return 'wasDenied' in request && request.wasDenied ? answers.toSorted((a, b) => isAudit(a) - isAudit(b)) : answers
 }
 
 /**
- * One analyzer's answer from the targets that the request is about. A pasted denial is evidence that overrides
- * gaps. Without any such target there is no verdict. Otherwise gaps and disagreeing alternatives turn it into
- * "depends".
+ * Returns one analyzer's answer for the targets selected for the request. A pasted denial is evidence that overrides
+ * gaps (unread sources). If no target matches, there is no verdict. Otherwise, gaps and alternatives that disagree turn
+ * the answer into "depends".
  */
 function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const question = createQuestion(request, analyzer, options)
@@ -106,8 +107,9 @@ function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, o
 }
 
 /**
- * The answer for a cluster that has no policy of the kind. If nothing can be built, the files are all that is known.
- * The text of a chart says nothing about its objects.
+ * Returns a fallback answer when the selected cluster has no policy of the analyzer's kind, and there are gaps or no
+ * matching target. It evaluates the files as written. If there are charts, the policy details are removed, because
+ * unrendered templates are unreliable.
  */
 function* answerWithoutObjects(
   request: Request,
@@ -122,8 +124,8 @@ function* answerWithoutObjects(
 }
 
 /**
- * Describes a request for `askSnapshot`: how to ask one cluster, when two answers are the same, and which to show. An
- * answer that differs from what holds without any policy weighs most, because it has a rule to point to.
+ * Builds the query for `askSnapshot`: how to evaluate one cluster, when two answers are equal, and which answer to
+ * show. An answer that differs from the no-policy default ranks highest, because it has a rule to point to.
  */
 function createQuestion(
   request: Request,
@@ -134,11 +136,11 @@ function createQuestion(
     analyzer,
     request,
     participants: listParticipants(request),
-    ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
+    ask: (cluster: Cluster) => getExplainer(cluster, analyzer, options)(request),
     namespaces: listRequestNamespaces(request),
     decidingObjects: (answers: ExplanationDraft[]) =>
       answers.flatMap(answer =>
-        isByDefault(answer) ? [] : [answer.object, ...listStepObjects(answer.trace(), 'match')],
+        isAllowedWithoutPolicy(answer) ? [] : [answer.object, ...listStepObjects(answer.trace(), 'match')],
       ),
   }
   if ('volume' in request) {
@@ -161,26 +163,28 @@ function createQuestion(
       answers.length === 0 ? 0 : 1 + [isAllowedByDefault, 'depends', !isAllowedByDefault].indexOf(resultOf(answers)),
     denyingObjects: answers => answers.flatMap(answer => listStepObjects(answer.trace(), 'no-match')),
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
-    // Further roles and bindings take no permission away, and no policy blocks loopback.
+    // Unread sources cannot change these answers: RBAC is purely additive, and no policy blocks loopback.
     isFinal: drafts =>
       resultOf(drafts) === true && (!isAllowedByDefault || ('from' in request && isLoopbackConnection(request))),
     isObserved: 'wasDenied' in request && request.wasDenied ? answers => resultOf(answers) !== true : undefined,
   }
 }
 
-/** No policy selects the pods, so the object of the answer is an arbitrary one, and does not decide. */
-const isByDefault = (answer: ExplanationDraft): boolean =>
+/**
+ * Checks whether a connection is allowed because no policy selects the pods. The answer's `object` is then arbitrary.
+ */
+const isAllowedWithoutPolicy = (answer: ExplanationDraft): boolean =>
   answer.kind === 'network-policy' && answer.outcome.allowed === true && answer.outcome.byPolicies.length === 0
 
-/** The objects of the steps with this result, as far as all steps above them have it too. */
+/** Collects the objects of the trace steps with a given result, descending only into steps with that result. */
 const listStepObjects = (steps: readonly StepDraft[], wanted: StepDraft['result']): KubernetesObject[] =>
   steps.flatMap(({ result, object, steps: inner = [] }) =>
     result === wanted ? [...(object ? [object] : []), ...listStepObjects(inner, wanted)] : [],
   )
 
 /**
- * Asks the audit policies in the files. An audit policy is not applied to a cluster, so each answers on its own. The
- * flags of kube-apiserver add to its answer.
+ * Evaluates each audit policy individually, since audit policies are not applied to a cluster. kube-apiserver's flags
+ * add the log destinations to each trace.
  */
 function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const { auditPolicies } = options
@@ -190,7 +194,9 @@ function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snaps
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   const sentAs = 'verb' in request ? request.sentAs : undefined
   return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
-    const added = once(() => analyzers.flatMap(otherAnalyzer => completeAnswer(otherAnalyzer, answer, snapshot)))
+    const added = once(() =>
+      analyzers.flatMap(otherAnalyzer => traceAuditDestinations(otherAnalyzer, answer, snapshot)),
+    )
     return {
       ...answer,
       trace: () => [...answer.trace(), ...added()],
@@ -199,17 +205,23 @@ function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snaps
   })
 }
 
-function completeAnswer(analyzer: Analyzer, answer: ExplanationDraft, snapshot: Snapshot): StepDraft[] {
+function traceAuditDestinations(analyzer: Analyzer, answer: ExplanationDraft, snapshot: Snapshot): StepDraft[] {
   const objects = analyzer.auditSetup ? snapshot.written().deployed(analyzer).objects : []
   return objects.length > 0 ? (analyzer.auditSetup?.traceDestinations(objects, answer) ?? []) : []
 }
 
-/** An audit policy in another object can omit its apiVersion. */
+/**
+ * Matches an audit rule's level. The API group alone is not enough, because an embedded audit policy can omit its
+ * apiVersion.
+ */
 const AUDIT_RULE = /\blevel[\\"']*: *[\\"']*(?:None|Metadata|Request|[{$])/i
 
 const mayHavePolicy = prefilter((text: string, { group }: Analyzer) => text.includes(group) || AUDIT_RULE.test(text))
 
-/** It spares building all targets for a repository without audit policies. */
+/**
+ * Checks cheaply whether any file has a policy for an analyzer. This avoids building all targets in a repository
+ * without audit policies.
+ */
 const hasPolicies = ({ files, reader }: Snapshot) =>
   memoize((analyzer: Analyzer) =>
     [...files.values()]
@@ -232,13 +244,13 @@ const clusterWith = memoizeByObject((policies: readonly SupportedObject[]) =>
 
 function askWritten(request: Request, analyzer: Analyzer, cluster: Cluster, options: AnswerOptions) {
   const [likely = FILES_NAMESPACE] = hasObjectWithoutNamespace(cluster) ? listRequestNamespaces(request) : []
-  return explainIn(cluster.appliedTo(options.namespace ?? likely), analyzer, options)(request)
+  return getExplainer(cluster.appliedTo(options.namespace ?? likely), analyzer, options)(request)
 }
 
 type Explainer = ReturnType<Analyzer['questions']['explain']>
 
-/** The evaluator is kept with the cluster, so a second request does not read the objects again. */
-function explainIn(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions): Explainer {
+/** Returns a cluster's evaluator. It is cached on the cluster, so later requests do not decode the objects again. */
+function getExplainer(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions): Explainer {
   const { kubernetesVersion, isBrief = false } = options
   const { gates, bucketPermission } = resolveServerSettings(options)
   return cluster.memo(createExplainers)(analyzer)(
@@ -246,12 +258,13 @@ function explainIn(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions)
   )
 }
 
-/** Prepares an evaluator for a cluster, once for each analyzer and each JSON of settings. */
+/** Creates a cluster's evaluator cache, keyed by analyzer and serialized settings. */
 const createExplainers = (cluster: Cluster) =>
   memoize((analyzer: Analyzer) =>
     memoize((settings: string): Explainer => {
       const { kubernetesVersion, ...context } = JSON.parse(settings)
-      // Policies for different clusters can be in one folder, and each answers by the version of its own.
+      // One folder can have policies for different clusters, so each policy is evaluated with its own Kubernetes
+      // version.
       const versionOf = (object?: KubernetesObject) => resolveVersionRange(kubernetesVersion, object).to
       const groups = groupBy(policyObjects(cluster), versionOf)
       const explainers = Array.from(groups.size > 0 ? groups : [[versionOf(), []] as const], ([version, objects]) =>

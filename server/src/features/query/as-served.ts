@@ -36,24 +36,27 @@ export interface Served {
 }
 
 /**
- * The objects as the API server stores them, with defaults and without unknown fields: one for each object of a stored
- * kind. Rejected objects are omitted, and `check` reports why.
+ * Returns the supported API objects in a YAML or JSON text as the API server would store them, with defaults applied
+ * and unknown fields dropped. Rejected objects are omitted, and `check` reports why.
  */
 export const asServed = (text: string, options: CheckOptions = {}): ServedObject[] =>
   serveText({ uri: 'file:///manifest.yaml', text }, options).served
 
-/** The same with the reasons for omitted objects. */
+/** Like `asServed`, but also returns the reason for each omitted object. */
 export function serveText({ uri, text }: SourceText, options: CheckOptions = {}): Served {
   const serve = createServer(options)
   const results = parseStream(text).documents.flatMap((document): (ServedObject | Rejection)[] =>
     document.document.problems.length > 0
-      ? unreadable(uri, document)
+      ? listSyntaxRejections(uri, document)
       : supportedObjects(uri, document, options).flatMap(serve),
   )
   return split(results)
 }
 
-/** All objects that a target builds. Those of other kinds are as they are applied. */
+/**
+ * Returns a target's built objects as the API server would store them. Unsupported kinds are returned unchanged, except
+ * that Secret data is removed.
+ */
 export function serveBuilt(objects: readonly KubernetesObject[], options: CheckOptions): Served {
   const serve = createServer(options)
   return split(
@@ -68,7 +71,7 @@ export function serveBuilt(objects: readonly KubernetesObject[], options: CheckO
   )
 }
 
-/** The errors in a large schema are only known after it is parsed. */
+/** Reparses a CRD in full to find its syntax errors, because normal parsing skips large schemas. */
 const withSchemaErrors = ({ kind, document }: KubernetesObject): YamlDocument =>
   kind === 'CustomResourceDefinition' && document.problems.length === 0 && findLargeSchemas(document.text).length > 0
     ? parseWholeDocument(document.text, { templates: document.template })
@@ -111,11 +114,11 @@ const rejectionOf = (object: KubernetesObject, at: Place, message: string): Reje
 
 const STORED = analyzers.filter(analyzer => analyzer.storage)
 
-/** Without them, it is unknown what the server stores. */
+/** Checks whether the kind's schema is available. Without it, the stored form is unknown. */
 const hasKnownFields = ({ object, analyzer }: SupportedObject): boolean =>
   schemaOfKind(analyzer.id, NEWEST, analyzer.detection.schemaVariant?.(object)).properties !== undefined
 
-const unreadable = (uri: string, at: StreamDocument): Rejection[] =>
+const listSyntaxRejections = (uri: string, at: StreamDocument): Rejection[] =>
   hasWordsOfSupportedObject(at.document.text, STORED)
     ? syntaxFindings(at.document).map(({ message, at: { span } }) => ({
         uri,
@@ -139,8 +142,8 @@ function serveObject(policy: SupportedObject, context: CheckContext): (ServedObj
 const TEMPLATE = 'This object depends on a template. For a chart, use --helm. Otherwise, render it first.'
 
 /**
- * The object as the API server stores it despite unknown fields. Only kubectl rejects an object because of unknown
- * fields. For other clients, the API server drops them. Returns the problems if there are others.
+ * Returns the stored form of an object that only fails strict validation. kubectl rejects unknown fields, but for other
+ * clients the API server drops them. If the object has other fatal errors, returns the findings instead.
  */
 function serveLeniently(
   { object, analyzer }: SupportedObject,
@@ -154,7 +157,7 @@ function serveLeniently(
   return (known[0] && analyzer.storage?.applyDefaults(known[0].object, context)) ?? fatal
 }
 
-/** What the API server adds to an object, changes and removes. */
+/** Lists the fields that the API server adds, changes or removes, each with a reason. */
 function differencesOf({ object, analyzer }: SupportedObject, stored: unknown, version: Minor): ServedDifference[] {
   const variant = analyzer.detection.schemaVariant?.(object)
   const fieldIn = (minor: Minor, path: Path) => schemaAt(schemaOfKind(analyzer.id, minor, variant), path)

@@ -28,7 +28,7 @@ export function loadAuditPolicy(text: string, options: CheckOptions = {}): Audit
   let problems: Problem[] | undefined
   return {
     ...loaded,
-    // Advice is computed on demand, because evaluating requests does not need it.
+    // Problems are computed lazily, because evaluating requests does not need them.
     get problems() {
       problems ??= checkDocument(uri, document, { ...options, as: 'audit-policy' })
       return problems

@@ -7,15 +7,15 @@ export interface RequestAnswers<E = ExplanationDraft> {
   explanations: E[]
 }
 
-/** `main`: the index of the request that a command is for. */
+/** The answers to all requests that a kubectl command sends. `main` is the index of its primary request. */
 export interface CommandAnswers<E> {
   answers: RequestAnswers<E>[]
   main: number
 }
 
 /**
- * Moves the audit answers of a request that is only authorized to the request that is sent. If no other answer is left,
- * the request that is not sent is left out.
+ * Moves audit answers from a request that is only an authorization check to the HTTP request that triggers it
+ * (`sentAs`). The authorization check is dropped if it has no other answers.
  */
 export function moveAuditToSentRequests<E extends { kind: AnalyzerId }>(
   answered: readonly RequestAnswers<E>[],

@@ -8,7 +8,10 @@ import { listParticipants } from '../../workspace/target-selection/participants.
 import { hasParticipant } from '../../workspace/target-selection/query.ts'
 import { findAnsweringAnalyzers } from './answers.ts'
 
-/** The folders of the charts that requests are about. If the files have only one chart, it is that one. */
+/**
+ * Returns the folders of the charts that contain a participant of the requests. Returns all charts if there is only one
+ * chart or no request.
+ */
 export function* findConcernedCharts(
   requests: readonly Request[],
   snapshot: Snapshot,

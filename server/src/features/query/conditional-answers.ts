@@ -1,4 +1,4 @@
-/** Adds to an answer what it depends on, and what kube-apiserver rejects. */
+/** Qualifies answers with the unknowns that they depend on, and with relevant objects that kube-apiserver rejects. */
 
 import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../analyzers/explanation.ts'
 import { joinShortList } from '../../analyzers/quoting.ts'
@@ -17,18 +17,18 @@ import { chooseVerdictWord, formatAnswer } from './verdict.ts'
 export const readAllowedOutcome = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
   answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
 
-/** Such answers only agree if they allow the same ports. */
+/** Serializes a connection answer's allowed ports, because two such answers are only equal if their ports match. */
 export const serializeAllowedPorts = (answer: ExplanationDraft | undefined): string | undefined =>
   answer?.kind === 'network-policy' ? JSON.stringify(answer.outcome.ports) : undefined
 
-/** The reasons of the conditions, and then those that an evaluator has given. */
+/** Builds `dependsOn` from the conditions' reasons followed by the evaluator's reasons, without duplicates. */
 export const listDependsOn = (conditions: readonly Condition[], ofEvaluator: readonly string[] = []): string[] => [
   ...new Set([...conditions.map(({ reason }) => reason), ...ofEvaluator]),
 ]
 
 /**
- * Turns an answer into "depends" if something unknown can change it. The answer from the files alone is kept as the
- * likely one.
+ * Turns an answer into "depends" if there are conditions that can change it. The original verdict is kept as the likely
+ * result.
  */
 export function withConditions(answer: ExplanationDraft, conditions: readonly Condition[]): ExplanationDraft {
   if (conditions.length === 0 || answer.kind === 'audit-policy') return answer
@@ -50,7 +50,10 @@ export function withConditions(answer: ExplanationDraft, conditions: readonly Co
     : { ...answer, reason, outcome: { ...answer.outcome, ...changed } }
 }
 
-/** "Allowed in overlays/dev. Denied in overlays/prod"; undefined if all have the same word. Long lists become a note. */
+/**
+ * Describes how alternative targets disagree: "Allowed in overlays/dev. Denied in overlays/prod". Returns undefined if
+ * they agree. Long target lists move into a note.
+ */
 export function describeAlternatives<T>(
   values: readonly NamedValue<T>[],
   wordFor: (value: T) => string,
@@ -69,12 +72,15 @@ export function describeAlternatives<T>(
     : { text: short, notes: [complete] }
 }
 
-/** "NetworkPolicy db" */
+/** Formats kind and name, such as "NetworkPolicy db". */
 const titleOf = (object: KubernetesObject): string => `${object.kind} ${readObjectName(object).name}`.trim()
 
 export const describeRejection = (object: KubernetesObject): string => `kube-apiserver rejects ${titleOf(object)}`
 
-/** The answers with a note on a rejected object that matters to them. `value` is the answer if it were accepted. */
+/**
+ * Adds a note and a trace step about a relevant object that kube-apiserver rejects. `value` has the answers that would
+ * result if the object were accepted.
+ */
 export function withRejection(
   answers: readonly ExplanationDraft[],
   { object, value, isSame }: { object: KubernetesObject; value: readonly ExplanationDraft[]; isSame?: boolean },
@@ -107,13 +113,19 @@ export function withRejection(
   }))
 }
 
-/** "No binding applies" would hide that the files have one. `asIfAccepted` says what would be missing even with it. */
+/**
+ * Explains a denial when the user's only binding is rejected, since "No binding applies" would be misleading. The notes
+ * show what would still be missing if the binding were accepted.
+ */
 const describeOnlyBinding = (binding: KubernetesObject, asIfAccepted: readonly ExplanationDraft[]): Reason => ({
   text: `${describeRejection(binding)}, and no other binding applies`,
   notes: asIfAccepted.map(answer => `If it were accepted: ${answer.reason().text}`),
 })
 
-/** The answer if no object is left, or none can be built. */
+/**
+ * Returns the default answer for a cluster without policies: RBAC denies, and connections are allowed. Used when all
+ * policies are rejected or cannot be built.
+ */
 export function withoutPolicies({ kind, object }: ExplanationDraft): ExplanationDraft[] {
   const common = { object, trace: () => [] }
   if (kind === 'rbac')

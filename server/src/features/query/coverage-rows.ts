@@ -2,7 +2,7 @@ import type { Coverage, RecordedRequest, Recording } from '../../api/coverage.ts
 import { groupBy } from '../../base/group-by.ts'
 import { formatIndexRanges } from '../../base/wording.ts'
 
-/** "template values in rules 2 to 4" */
+/** Formats 0-based rule indexes as a phrase such as "template values in rules 2 to 4". */
 export function formatTemplateValues(rules: readonly number[]): string {
   if (rules.length === 0) return 'template values'
   return `template values in ${rules.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(rules)}`
@@ -23,7 +23,10 @@ export const groupCoverageRows = ({ operations, exceptions }: Coverage): [string
     ([group, requests]) => [group, coverageRows(requests)],
   )
 
-/** "Records 38 of 42 sensitive operations, and 2 more in part"; undefined if that depends on template values. */
+/**
+ * Returns a summary such as "Records 38 of 42 sensitive operations, and 2 more in part", or undefined if the result
+ * depends on template values.
+ */
 export function formatCoveragePhrase(coverage: Coverage): string | undefined {
   if (coverage.templatedRules) return undefined
   const { operations, exceptions } = coverage
@@ -34,11 +37,11 @@ export function formatCoveragePhrase(coverage: Coverage): string | undefined {
   return `Records ${fully} of ${requestsByOperation.length} sensitive operations${partly > 0 ? `, and ${partly} more in part` : ''}`
 }
 
-/** If all stages of a request are omitted, it is not logged at any level. */
+/** Shows a request as level None if all its stages are omitted, because it then produces no events. */
 const asLogged = (request: RecordedRequest): RecordedRequest =>
   request.contains === 'nothing' ? { ...request, level: 'None' } : request
 
-/** One row for each operation, or for each way in which its requests are recorded. */
+/** Creates one row per operation, or several if its requests differ in level or matching rule. */
 const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] =>
   [...groupBy(requests, ({ title }) => title)].flatMap(([title, sameTitle]) => {
     const ways = [...groupBy(sameTitle, ({ level, rule }) => `${level} ${rule}`).values()]
@@ -50,7 +53,7 @@ const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] 
     })
   })
 
-/** What the answers leave out, if anything. */
+/** Returns the caveats for a coverage report (several policies in the file, or template values), if any. */
 export function formatCoverageLimits(coverage: Coverage): string | undefined {
   const template = coverage.templatedRules && formatTemplateValues(coverage.templatedRules)
   const notes = [

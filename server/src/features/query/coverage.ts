@@ -47,7 +47,7 @@ const policiesIn = (file: SourceText): KubernetesObject[] =>
     .flatMap(({ uri, document }) => supportedObjects(uri, document))
     .flatMap(({ analyzer, object }) => (analyzer.id === 'audit-policy' ? [object] : []))
 
-/** The same for the policies of a file that is already parsed. */
+/** Like `coverage`, for already parsed policies. Only the first policy is evaluated. */
 export function computeCoverage(
   [object, ...others]: readonly KubernetesObject[],
   { kubernetesVersion, operations: customOperations = {} }: CoverageOptions,
@@ -77,7 +77,7 @@ export function computeCoverage(
 function evaluateCoverage(
   policy: AuditPolicy,
   version: Minor,
-  customOperations: OwnOperations,
+  customOperations: CustomOperations,
 ): Pick<Coverage, 'operations' | 'exceptions'> {
   const evaluate = compileAuditRules(policy, version)
   const record = (
@@ -98,14 +98,14 @@ function evaluateCoverage(
     .flatMap(({ dropped }) => dropped.map(({ operation, request }) => record(operation, request)))
     .filter(({ id, rule }) => !shown.has(`${id} ${rule}`))
   const further = requestsOf(customOperations).map(({ title, text, request }) =>
-    record({ id: title, title, group: OWN }, { text, request: normalizeRequest(request) }),
+    record({ id: title, title, group: CUSTOM_GROUP_TITLE }, { text, request: normalizeRequest(request) }),
   )
   return { operations: [...typical, ...further], exceptions: [...varied, ...droppedInScopes] }
 }
 
-type OwnOperations = NonNullable<CoverageOptions['operations']>
+type CustomOperations = NonNullable<CoverageOptions['operations']>
 
-const requestsOf = (customOperations: OwnOperations) =>
+const requestsOf = (customOperations: CustomOperations) =>
   Object.entries(customOperations).flatMap(([title, requests]) =>
     requests.flatMap(text => {
       const request = mainRequest(parseRequest(text))
@@ -114,7 +114,7 @@ const requestsOf = (customOperations: OwnOperations) =>
   )
 
 /** The heading for operations from the configuration. */
-const OWN = 'Your operations'
+const CUSTOM_GROUP_TITLE = 'Your operations'
 
 function contentOf({ events }: AuditOutcome): RecordedRequest['contains'] {
   const last = events?.at(-1)
@@ -126,11 +126,11 @@ function contentOf({ events }: AuditOutcome): RecordedRequest['contains'] {
 export interface AcceptedPolicy {
   policy: AuditPolicy
   version: Minor
-  /** The requests of further operations. */
+  /** The requests of the user's custom operations. */
   ownRequests?: readonly ApiRequest[]
 }
 
-/** An audit policy, unless kube-apiserver of this version rejects it. */
+/** Decodes an audit policy. Returns undefined if kube-apiserver rejects it in the configured version. */
 export function acceptAuditPolicy(
   object: KubernetesObject | undefined,
   { kubernetesVersion, operations = {} }: CoverageOptions = {},

@@ -29,11 +29,11 @@ export const titleOfAnalyzer = (id: Explanation['kind']): string =>
 
 export interface ExplainSettings extends AnswerOptions {
   locate?: Locate
-  /** About the most steps of one answer. Default: all. */
+  /** The approximate maximum number of trace steps per answer. Default: unlimited. */
   mostSteps?: number
 }
 
-/** The answers to one request, with places in the files. */
+/** Answers one request, with source ranges for all trace steps. */
 export function* explainRequest(
   request: Request,
   snapshot: Snapshot,
@@ -48,7 +48,7 @@ export function* explainRequest(
   })
 }
 
-/** A text, or an object from a caller who may have no types. */
+/** Parses a request string, or validates a request object, since JavaScript callers can pass anything. */
 export function readRequestInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest {
   if (typeof input === 'string') {
     const files = getRequestFiles(snapshotForTarget(snapshot, options))
@@ -61,7 +61,10 @@ export function readRequestInput(input: Request | string, snapshot: Snapshot, op
   )
 }
 
-/** The answers to a request of the library, which can be a text with several requests, or any value of a caller without types. */
+/**
+ * Implements `Workspace.explain`. A string can expand to several requests, and invalid input yields an empty list with
+ * `problem`.
+ */
 export function explainInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): Explanations {
   const parsed = readRequestInput(input, snapshot, options)
   if ('problem' in parsed) return Object.assign([], { problem: parsed.problem })
@@ -95,7 +98,7 @@ const STEPS: TreeShape<StepDraft> = {
   }),
 }
 
-/** The steps below a step whose places are not in a YAML document. */
+/** Returns extra child steps that point outside YAML, such as to Go markers. */
 type FurtherSteps = (object: KubernetesObject, step: StepDraft) => TraceStep[]
 
 /** Turns an answer into its public form, in which objects and paths are replaced by files and ranges. */
@@ -131,9 +134,7 @@ interface ObjectWithRanges {
   rangeOf(place: Place): Range
 }
 
-/**
- * Turns a step into its public form, with the place where its field is written. A step about a whole object is a note.
- */
+/** Converts a draft step to a public `TraceStep` with its source range. A step about a whole object becomes a note. */
 function toStep(
   around: KubernetesObject,
   step: StepDraft,

@@ -10,7 +10,9 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Target } from '../../workspace/target.ts'
 import { isEnabled, isEntryPoint } from '../../workspace/target.ts'
 
-/** What `whichrule download` has to get. The downloads can name further sources. */
+/**
+ * Lists the remote sources that `whichrule download` has to fetch. Once downloaded, they can reference further sources.
+ */
 export function* findMissingSources(snapshot: Snapshot, { target: name }: ExplainOptions = {}): Task<RemoteSource[]> {
   const { built, charts } = yield* snapshot.targets()
   const isAsked = ({ path }: { path: string }) => typeof name !== 'string' || snapshot.nameOf(path) === name
@@ -25,7 +27,10 @@ export function* findMissingSources(snapshot: Snapshot, { target: name }: Explai
   return distinctBy(sources, keyOfSource)
 }
 
-/** Tests whether a cluster can get a gap. If an entry point applies itself, no cluster gets the applications next to it. */
+/**
+ * Returns a predicate for gaps (unread sources) that can actually be deployed. If the repository has a self-managing
+ * cluster, Flux and Argo CD objects outside all entry points are assumed to be unused.
+ */
 export function createAppliedTest(targets: readonly Target[]): (gap: Gap, target: Target) => boolean {
   const hasCluster = targets.some(target => target.isCluster && isEnabled(target))
   return ({ object }, target) =>

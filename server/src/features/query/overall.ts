@@ -9,16 +9,19 @@ import { chooseVerdictWord } from './verdict.ts'
 export interface Overall {
   /** The index of the request that the answer is about: the first one that fails, or else the main one. */
   deciding: number
-  /** "Denied: patch deployments.apps/scale web in shop · alice"; undefined if RBAC is not in the files. */
+  /**
+   * The summary, such as "Denied: patch deployments.apps/scale web in shop · alice". Undefined if fewer than two
+   * requests have an RBAC verdict.
+   */
   text?: string
-  /** That request only makes the command fail in this state of the cluster. */
+  /** Set if the command only fails in a certain cluster state, such as "the object exists". */
   condition?: string
 }
 
 type CommandAnswers = readonly { request: Request; explanations: readonly (Explanation | ExplanationDraft)[] }[]
 
 /**
- * The verdict for a kubectl command with several requests. `main` is the index of the request that the command is for.
+ * Returns the overall verdict for a kubectl command with several requests. `main` is the index of its primary request.
  */
 export function summarizeCommand(answers: CommandAnswers, main = 0): Overall {
   const verdicts = answers.map(listRbacVerdicts)
@@ -32,7 +35,10 @@ export function summarizeCommand(answers: CommandAnswers, main = 0): Overall {
     : { deciding: main, text: `Allowed: all ${answers.length} requests` }
 }
 
-/** A check after authorization is about the object, whichever verb writes it. */
+/**
+ * Formats why a command fails. A post-authorization check, such as escalation prevention, applies to any write, so the
+ * verb is shown as "write".
+ */
 function formatFailure({ verdict, check, request }: Failure, condition: string | undefined): string {
   const cause = check ? `${verdict} ${verdict === 'Denied' ? 'by' : 'on'} ${check}` : verdict
   const start = condition ? `Depends on whether ${condition}. If so, ${cause.toLowerCase()}` : cause
@@ -56,8 +62,8 @@ interface Decision {
 }
 
 /**
- * Finds the request that decides a command. A command fails with any request that is not optional. A certain failure
- * comes before a possible one.
+ * Finds the request that decides a command. A command fails if any required request is denied. A certain failure takes
+ * precedence over a conditional failure.
  */
 export function decideCommand(answers: CommandAnswers, main = 0): Decision {
   const denied = listFailures(answers, 'Denied')
@@ -67,7 +73,8 @@ export function decideCommand(answers: CommandAnswers, main = 0): Decision {
   if (!first) return { deciding: main }
   const otherFailure = findFailureInOtherState(first, failures)
   const isAlways = otherFailure?.verdict === first.verdict
-  // Granting the verb that is missing in one state would only lead to the check that fails in the other.
+  // Prefer the failure of a post-authorization check, because granting the missing verb would only run into that check
+  // next.
   const failure = isAlways && otherFailure.check && !first.check ? otherFailure : first
   return { deciding: failure.index, failure, ...(!isAlways && { condition: first.request.onlyIf }) }
 }
@@ -81,10 +88,13 @@ const listFailures = (answers: CommandAnswers, verdict: VerdictWord): Failure[] 
   })
 
 const findFailureInOtherState = ({ request }: Failure, failures: readonly Failure[]): Failure | undefined =>
-  failures.find(failure => isOtherState(request, failure.request))
+  failures.find(failure => isUpdateOrCreatePair(request, failure.request))
 
-/** Whether the second request creates the object that the first one changes. */
-const isOtherState = (change: ApiRequest, create: ApiRequest): boolean =>
+/**
+ * Checks whether two requests are the branches of one write: `change` is sent if the object exists, and `create` if it
+ * does not.
+ */
+const isUpdateOrCreatePair = (change: ApiRequest, create: ApiRequest): boolean =>
   change.onlyIf === EXISTS &&
   create.onlyIf === IS_NEW &&
   (['apiGroup', 'resource', 'namespace'] as const).every(key => change[key] === create[key])

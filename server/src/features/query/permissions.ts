@@ -31,7 +31,7 @@ import { NOT_IN_FILES } from './unfounded-answers.ts'
 
 type Settings = ExplainOptions & { locate?: Locate }
 
-/** What a user can do, with the lines that allow it. */
+/** Lists a user's permissions, each with the source location of the rule that grants it. */
 export function* listPermissions(who: Who, snapshot: Snapshot, settings: Settings): Task<Permissions> {
   const { user, doubt } = findMeantUser(who.user, snapshotForTarget(snapshot, settings), settings.namespace)
   const groups = groupsOfUser(user, who.groups)
@@ -57,7 +57,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
   return { user, groups, permissions: rows, ...rest }
 }
 
-/** Who can send a request, whatever its user is. */
+/** Lists the subjects that can send a request. The request's own user is ignored. */
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
   const namespace = request.namespace?.replace(ANY_NAMESPACE, '')
   const participants: Participant[] = [{ type: 'namespace', namespace, isClusterWide: !request.namespace }]
@@ -69,7 +69,7 @@ export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: 
   return { holders: rows.filter(({ verb }) => !verb), ...(byOtherVerbs.length > 0 && { byOtherVerbs }), ...rest }
 }
 
-/** The same for a request of the library. Of several requests (a kubectl command), the main one is used. */
+/** Implements `Workspace.whoMay`. For a kubectl command with several requests, the main request is used. */
 export function listHoldersOfInput(
   input: ApiRequest | string,
   snapshot: Snapshot,
@@ -103,7 +103,10 @@ type AskList<R extends Row, Default> = (
   context: ExplainContext,
 ) => List<R, Default> | undefined
 
-/** The list of the target that allows the most, and what only its alternatives allow. */
+/**
+ * Runs a list query and merges the results of alternative clusters: first the longest list, then the rows that only
+ * other clusters have.
+ */
 function* findWidestList<R extends Row, Default>(
   snapshot: Snapshot,
   settings: Settings,
@@ -131,13 +134,14 @@ function* findWidestList<R extends Row, Default>(
 }
 
 /**
- * Describes a list of permissions or holders for `askSnapshot`. Of alternatives that differ, the longest list is shown.
+ * Builds the `askSnapshot` query for a list of permissions or holders. If alternatives differ, the longest list ranks
+ * first.
  */
 function createListQuestion<R extends Row, Default>(
   participants: readonly Participant[],
   askList: AskList<R, Default>,
   settings: Settings,
-): SnapshotQuery<Compared<R, Default>> {
+): SnapshotQuery<FingerprintedList<R, Default>> {
   const analyzer = analyzerById('rbac')
   const server = resolveServerSettings(settings)
   return {
@@ -149,17 +153,17 @@ function createListQuestion<R extends Row, Default>(
       const list = askList(analyzer, cluster.memo(policyObjects), { ...server, cluster: cluster.manifests })
       return withFingerprints(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace)
     },
-    // The same files give other texts in another namespace, but they are not an alternative.
+    // The same files applied to another namespace produce different row texts, but are not a real alternative.
     isSame: (a, b) => a.grants() === b.grants() || (a.namespace !== b.namespace && a.places() === b.places()),
     weightOf: ({ rows }) => rows.length,
     decidingObjects: ({ rows }) => rows.map(({ object }) => object),
   }
 }
 
-/** What a row grants, without its place. */
+/** Serializes a row without its source location. */
 const serializeRow = ({ object, at, ...row }: Row): string => JSON.stringify(row)
 
-/** A row that some of the alternatives lack gets the names of the others. */
+/** Adds `onlyIn`, the names of the targets that have the row, to each row that some alternatives lack. */
 function withTargets<R extends Row>(rows: readonly R[], values: readonly NamedValue<{ rows: readonly R[] }>[]) {
   const lists = values.map(({ names, value }) => ({ names, meanings: new Set(value.rows.map(serializeRow)) }))
   return rows.map((row): R & { onlyIn?: string[] } => {
@@ -177,20 +181,23 @@ function mergeRows<R extends Row>(rows: readonly R[], others: readonly R[]): R[]
   ]
 }
 
-interface Compared<R extends Row, Default> extends List<R, Default> {
+interface FingerprintedList<R extends Row, Default> extends List<R, Default> {
   /** The namespace that the files are applied to. */
   namespace: string
-  /** What the rows say, wherever it is written. */
+  /** A fingerprint of the rows' content, ignoring source locations. */
   grants(): string
-  /** Where they are written, whatever the namespace is called in their texts. */
+  /** A fingerprint of the rows' source locations, which is independent of the namespace. */
   places(): string
 }
 
 /**
- * Adds two fingerprints to the list of one cluster, so that alternatives with the same result can be shown once. The
- * note that the files name no namespace does not make a list different, so it is left out.
+ * Adds two lazy fingerprints to a cluster's list, so that alternatives with the same result are shown once. The
+ * fingerprints ignore the caveat that the files specify no namespace.
  */
-function withFingerprints<R extends Row, Default>(list: List<R, Default>, namespace: string): Compared<R, Default> {
+function withFingerprints<R extends Row, Default>(
+  list: List<R, Default>,
+  namespace: string,
+): FingerprintedList<R, Default> {
   const { rows, dependsOn } = list
   const unknown = dependsOn.filter(reason => reason !== FILES_NAMESPACE_REASON)
   return {

@@ -2,7 +2,10 @@ import type { ReachScope } from '../../analyzers/reach.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import type { Workload } from '../../cluster/workload.ts'
 
-/** "shop/web", "shop/Deployment/web", "shop/*"; without a namespace "web" and "Deployment/web", as only kinds are capitalized. */
+/**
+ * Parses a scope such as "shop/web", "shop/Deployment/web", "shop/*", "web" or "Deployment/web". With two parts, a
+ * capitalized first part is a kind rather than a namespace.
+ */
 export function parseScope(text: string): { namespace?: string; kind?: string; name?: string } {
   const parts = text.split('/')
   const name = parts.pop()
@@ -11,8 +14,8 @@ export function parseScope(text: string): { namespace?: string; kind?: string; n
 }
 
 /**
- * Finds the workloads that the user has named. Without a namespace, a name is in that of the files, or else in all that
- * have it.
+ * Resolves a scope to a workload filter. A name without a namespace is first looked up in the namespace that the files
+ * are applied to, and otherwise matches in all namespaces.
  */
 export function resolveReachScope(
   text: string | undefined,

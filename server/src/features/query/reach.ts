@@ -24,7 +24,7 @@ import { formatPlace } from '../../yaml/path.ts'
 import { listDependsOn } from './conditional-answers.ts'
 import { parseScope, resolveReachScope } from './reach-scope.ts'
 
-/** The workloads of the targets that are asked, which can be the scope. */
+/** Lists the workloads of the selected targets, as choices for the scope of `reach`. */
 export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
   const snapshot = snapshotForTarget(given, options)
   const { clusters } = runSync(selectTargets(snapshot, { analyzer: 'network-policy', participants: [] }, options))
@@ -34,18 +34,21 @@ export function listWorkloads(given: Snapshot, options: ExplainOptions): readonl
   return distinctBy(workloads, ({ kind, namespace, name }) => `${kind} ${namespace}/${name}`)
 }
 
-/** The number of connections that take a few seconds. People read much shorter lists. */
-export const READABLE = 100_000
+/**
+ * The connection limit for human-readable output. Computing this many takes a few seconds, and no one reads a longer
+ * list.
+ */
+export const MAX_LISTED_CONNECTIONS = 100_000
 
 interface ReachSettings extends ReachOptions {
   locate?: Locate
-  /** Default: all. */
+  /** The maximum number of connections to compute. Default: unlimited. */
   mostConnections?: number | undefined
 }
 
 /**
- * The connections that are allowed between workloads. That takes long, so it is only computed for the largest cluster, and
- * the others are compared by their objects.
+ * Computes the allowed connections between workloads. This is expensive, so it only runs on the largest cluster.
+ * Alternative clusters are just compared by their objects.
  */
 export function* listConnections(snapshot: Snapshot, settings: ReachSettings): Task<Reach> {
   const { locate = object => object, mostConnections = Infinity } = settings
@@ -65,8 +68,8 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
 }
 
 /**
- * A question that only chooses the cluster. The answer is the cluster itself. Two clusters count as the same if they
- * have the same policies, workloads and Services.
+ * Builds a query that only performs target selection, and returns the cluster as its answer. Two clusters are equal if
+ * they have the same policies, workloads and Services.
  */
 function createClusterQuery(analyzer: Analyzer, participants: readonly Participant[]): SnapshotQuery<Cluster> {
   const objectsIn = (cluster: Cluster) => cluster.memo(collectNetworkObjects)
@@ -82,7 +85,10 @@ function createClusterQuery(analyzer: Analyzer, participants: readonly Participa
   }
 }
 
-/** Many targets can declare a Namespace in the same way, so these do not count. */
+/**
+ * Collects a cluster's policies, workloads and Services. Namespaces are excluded, because many targets can declare the
+ * same Namespace.
+ */
 const collectNetworkObjects = ({ policies, manifests }: Cluster): ReadonlySet<KubernetesObject> =>
   new Set([...policies, ...manifests.workloads, ...manifests.services].map(({ object }) => object))
 
@@ -117,7 +123,8 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
     ...emptyProvenance(),
     ends: reach.ends.map(end => {
       if (end.type === 'others') return end
-      // If a literal begins with a spread, V8 gives each object a shape of its own, and lists read the ends a million times.
+      // Start with `type` for performance. If a literal begins with a spread, V8 gives each object its own hidden
+      // class, and the ends are read up to a million times.
       const { object, at, type, ...fields } = end
       return { type, ...fields, ...locationOf({ object, at }) }
     }),

@@ -13,7 +13,10 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Target } from '../../workspace/target.ts'
 import { collectAssumptions } from '../../workspace/target.ts'
 
-/** All targets, the entry points first. Charts have their default release, and are left out if `options` name another. */
+/**
+ * Builds all targets, entry points first. Charts are rendered with their default release, and are skipped if
+ * `options.target` names a different target.
+ */
 export function* loadAllTargets(snapshot: Snapshot, options: ExplainOptions): Task<Target[]> {
   const { built, charts } = yield* snapshot.targets()
   const { target: name } = options
@@ -22,11 +25,14 @@ export function* loadAllTargets(snapshot: Snapshot, options: ExplainOptions): Ta
   return [...built, ...rendered]
 }
 
-/** Each gap once, and the changes that only kustomize itself can make to the objects that count. Default: to policies. */
+/**
+ * Lists a target's distinct gaps (unread sources), and adds a gap for each object that kustomize changes in a way that
+ * Whichrule cannot evaluate. `isRelevant` selects the objects to consider, by default policies.
+ */
 export function listAllGaps(
   { gaps, resources }: Target,
   { reader, project }: Snapshot,
-  counts = (object: KubernetesObject) => reader.policyOf(object) !== undefined,
+  isRelevant = (object: KubernetesObject) => reader.policyOf(object) !== undefined,
 ): Gap[] {
   const inputsIn = memoize((folder: string) => {
     const kustomization = project().kustomizationAt(folder)
@@ -34,7 +40,7 @@ export function listAllGaps(
   })
   const values = new Set(listUnknownValues(gaps))
   const changes = resources.flatMap(({ object, optional }): Gap | [] =>
-    object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && counts(object)
+    object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && isRelevant(object)
       ? {
           id: `changes ${object.changedBy} ${object.kind} ${readObjectName(object).name}`,
           reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,

@@ -1,4 +1,7 @@
-/** Answers for which the files are not enough: no target is about the question, or an error shows what the cluster does. */
+/**
+ * Adjusts answers that the files alone do not determine: either no target matches the query, or a pasted error shows
+ * the cluster's real behavior.
+ */
 
 import { type ExplanationDraft, type Reason, withNotes } from '../../analyzers/explanation.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
@@ -8,17 +11,17 @@ import { listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { SnapshotAnswer } from '../../workspace/answers/ask.ts'
 import type { Condition } from '../../workspace/answers/compare.ts'
-import { notesOnUnread } from '../../workspace/answers/provenance.ts'
+import { describeUnreadToolFiles } from '../../workspace/answers/provenance.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-/** What an answer without a target depends on. */
+/** The `dependsOn` entry for an answer without a matching target. */
 export const NOT_IN_FILES = 'objects that are not in these files'
 
 type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'conditions' | 'hasNoTarget'>
 
 /**
- * Replaces an answer by "These files have nothing about…". `draft` is the answer of all targets together. It only
- * tells about similar names.
+ * Replaces a verdict with "depends" and the reason "These files have nothing about…". `draft` is the answer for all
+ * targets combined, from which only the "Did you mean" suggestion is shown.
  */
 export function withoutVerdict(
   draft: ExplanationDraft,
@@ -59,11 +62,11 @@ const TITLES = { account: 'ServiceAccount ', user: 'User ', group: 'Group ', pod
 const reasonsOf = (gaps: readonly Gap[]): string[] => [...new Set(gaps.map(({ reason }) => reason))]
 
 const unreadNotes = (gaps: readonly Gap[], snapshot: Snapshot): string[] => [
-  ...notesOnUnread(snapshot),
+  ...describeUnreadToolFiles(snapshot),
   ...(gaps.length > 0 ? [`They lack ${formatShortList(reasonsOf(gaps), unquoted)}`] : []),
 ]
 
-/** How an answer speaks of the evidence. */
+/** The phrases that describe a pasted denial, per analyzer. */
 const EVIDENCE = {
   rbac: {
     source: 'The error',
@@ -80,8 +83,9 @@ const EVIDENCE = {
 }
 
 /**
- * Adjusts an answer to a pasted denial. The request was denied in a cluster. No gap has allowed it there, so gaps are
- * only a note.
+ * Reconciles an answer with a pasted denial. If the files allow the request, notes that the cluster must differ from
+ * them. Otherwise the verdict is a definite denial, and gaps (unread sources) become notes, since they evidently did
+ * not allow the request.
  */
 export function withEvidence(draft: ExplanationDraft, answered: Answered, snapshot: Snapshot): ExplanationDraft {
   if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
@@ -98,7 +102,7 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
   }
   const notes = [
     ...conditions.map(formatUnchecked),
-    ...(hasNoTarget ? [`These files have nothing about ${words.about}`, ...notesOnUnread(snapshot)] : []),
+    ...(hasNoTarget ? [`These files have nothing about ${words.about}`, ...describeUnreadToolFiles(snapshot)] : []),
   ]
   const reason = (): Reason => {
     if (draft.outcome.allowed === false) return withNotes(draft.reason(), ...notes)
@@ -110,7 +114,7 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
   return { ...draft, reason, outcome: { ...draft.outcome, ...denied } }
 }
 
-/** Words an unknown that the evidence makes irrelevant: "4 remote sources were not checked". */
+/** Formats an unknown that a pasted denial makes irrelevant: "4 remote sources were not checked". */
 function formatUnchecked({ reason, gaps = [] }: Condition): string {
   const count = reasonsOf(gaps).length
   if (count < 2) return `Not checked: ${reason}`

@@ -5,7 +5,7 @@ import { formatHeadline, withPeriod } from '../../api/answer-notes.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import { capitalize, listAnd } from '../../base/wording.ts'
 
-/** The first word of an answer, such as "Allowed". The word follows from the outcome, so the two cannot disagree. */
+/** Derives an answer's verdict word, such as "Allowed", from its outcome, so that the two cannot disagree. */
 export function chooseVerdictWord({
   kind,
   outcome,
@@ -26,7 +26,7 @@ export function chooseVerdictWord({
   }
 }
 
-/** The answer inside a sentence: "allowed on TCP 80", "not mounted". */
+/** Formats a verdict for use inside a sentence: "allowed on TCP 80", "not mounted". */
 export function formatAnswer(answer: ExplanationDraft): string {
   const { word, extent } = chooseVerdictWord(answer)
   return [word.toLowerCase(), extent ?? []].flat().join(' ')
@@ -49,7 +49,10 @@ export function formatVerdict(
   }
 }
 
-/** If an answer is only likely, what it depends on comes first. */
+/**
+ * Converts a reason to sentences. For an uncertain answer, the first sentence states the likely result and its
+ * conditions.
+ */
 function sentencesOf({ text, notes = [], likely, conditions = [], gaps = [] }: Reason): [string, ...string[]] {
   const [when, unknown] = [listAnd(conditions), listAnd(gaps)]
   const caveats = unknown ? [`${capitalize(unknown)} can also change the answer`] : []

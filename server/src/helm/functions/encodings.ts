@@ -55,7 +55,10 @@ function isJson(text: string): boolean {
   }
 }
 
-/** undefined if the text is invalid. JSON is read as YAML, for the places of its values. */
+/**
+ * Parses the argument of fromYaml or fromJson; undefined if it is invalid. JSON also goes through the YAML parser, to
+ * track source locations.
+ */
 function parse(input: Result, format: 'yaml' | 'json'): Value | undefined {
   const text = toPlainValue(input)
   if (typeof text !== 'string') throw new RenderError('wrong type for an argument: expected string')

@@ -51,7 +51,7 @@ export const FUNCTIONS: ReadonlyMap<string, TemplateFunction | undefined> = new 
   ...WITH_MUST.split(' ').map(name => [`must${name.charAt(0).toUpperCase()}${name.slice(1)}`, ALL[name]] as const),
 ])
 
-/** A call is only charged for the strings among its arguments, not for those in a map. */
+/** Reads a string from a map and charges the budget for it. `invokeFunction` only charges for direct arguments. */
 function textAt(dict: Dict, key: string): string {
   const text = toSprigString(helmValueAt(dict, [key]) ?? '')
   spendCharacters(16 + key.length + text.length)
@@ -78,7 +78,7 @@ const VALUES_METHODS: Functions = {
   YAML: defineFunction('d', values => `${toYaml(values).text}\n`),
 }
 
-/** By Go's type. The first argument is the receiver. */
+/** The methods by Go type name. The first argument is the receiver. */
 const METHODS: Readonly<Record<string, Functions>> = {
   'engine.files': {
     Get: defineFunction('ds', (files, path) => {

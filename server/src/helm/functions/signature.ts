@@ -5,12 +5,12 @@ import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '.
 import { deriveTraced, isTraced, type Traced } from '../trace.ts'
 import { type Dict, goTypeOf, integerOfValue, isDict, isList, type List, type Value } from '../value.ts'
 
-/** undefined is Go's "no value": unlike nil, it has every field, and is accepted as an empty map. */
+/** undefined is Go's "no value". Unlike nil, it allows any field access, and is accepted as an empty map. */
 export type Result = Value | Traced | undefined
 
 export const toPlainValue = (result: Result): Value => (isTraced(result) ? result.text : (result ?? null))
 
-/** A random number is also a string with a placeholder. */
+/** Checks whether a value is unknown until installation. Random numbers are also represented as placeholder strings. */
 export const isUnknownValue = (value: Value): boolean => typeof value === 'string' && hasPlaceholder(value)
 
 /** For functions whose result cannot be a placeholder. */
@@ -80,6 +80,10 @@ function spendSize(value: Result): void {
   else if (isList(value)) spendSteps(value.length / 4)
 }
 
+/**
+ * Calls a template function: checks and converts its arguments, charges the budget, and carries source locations over
+ * to a string result.
+ */
 export function invokeFunction(name: string, { signature, run }: TemplateFunction, given: readonly Result[]): Result {
   const isVariadic = signature.endsWith('*')
   const fixed = isVariadic ? signature.length - 2 : signature.length

@@ -57,15 +57,18 @@ function trimAll(characters: string, text: string): string {
   return start < 0 ? '' : textCharacters.slice(start, textCharacters.findLastIndex(char => !set.has(char)) + 1).join('')
 }
 
-function present(values: readonly Value[]): string[] {
+function stringifyNonNull(values: readonly Value[]): string[] {
   const texts = values.filter(value => value !== null).map(toSprigString)
   for (const { length } of texts) spendCharacters(length)
   return texts
 }
 
-const toStrings = (value: Value): string[] => present(isList(value) ? value.map(item => item.value) : [value])
+const toStrings = (value: Value): string[] => stringifyNonNull(isList(value) ? value.map(item => item.value) : [value])
 
-/** xstrings has more rules for digits, punctuation and repeated separators. */
+/**
+ * Splits text into words for case conversion. Fails as unsupported where Sprig's xstrings library has special rules:
+ * digits, punctuation and repeated separators.
+ */
 function wordsOf(text: string): string[] {
   if (/[^\w -]|\d[A-Za-z]|[_ -]{2}|^[_ -]|[_ -]$/.test(text)) failAsUnsupported(`changing the case of "${text}"`)
   return text.split(/[_ -]|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/)
@@ -125,13 +128,13 @@ export const STRING_FUNCTIONS: Functions = {
   urlquery: defineFunction('a*', values => escapeQuery(print(values))),
   toString: defineFunction('a', toSprigString),
   toStrings: defineFunction('a', value => createStringList(toStrings(value))),
-  quote: defineFunction('a*', values => present(values).map(quoteTemplateString).join(' ')),
+  quote: defineFunction('a*', values => stringifyNonNull(values).map(quoteTemplateString).join(' ')),
   squote: defineFunction('a*', values =>
-    present(values)
+    stringifyNonNull(values)
       .map(text => `'${text}'`)
       .join(' '),
   ),
-  cat: defineFunction('a*', values => present(values).join(' ')),
+  cat: defineFunction('a*', values => stringifyNonNull(values).join(' ')),
   indent: defineFunction('is', indent),
   nindent: defineFunction('is', (count, text) => `\n${indent(count, text)}`),
   trim: defineFunction('s', text => text.trim()),
@@ -173,7 +176,7 @@ export const STRING_FUNCTIONS: Functions = {
   splitn: defineFunction('sis', (separator, count, text) => numbered(split(separator, text, count))),
   base: defineFunction('s', baseName),
   dir: defineFunction('s', folderName),
-  // Helm's result depends on the system that it runs on. These are those of Linux and macOS.
+  // Helm's results depend on the operating system. These match Linux and macOS.
   osBase: defineFunction('s', baseName),
   osDir: defineFunction('s', folderName),
   osClean: defineFunction('s', cleanPath),

@@ -34,7 +34,10 @@ function partOf(parts: Dict, key: string): string {
   return typeof value === 'string' ? value : failRendering(`urlJoin needs a string for "${key}"`)
 }
 
-/** Sprig parses it as a part of a URL, where other characters are decoded, end it or are rejected. */
+/**
+ * Formats "user:password@". Sprig parses the userinfo as part of a URL, so characters that such parsing would decode,
+ * reject or treat as delimiters are unsupported.
+ */
 function formatUserinfo(userinfo: string): string {
   if (userinfo === '') return ''
   if (/[^\w.:~!$&'()*+,;=@\ue000-]/.test(userinfo)) failAsUnsupported(`urlJoin with the userinfo "${userinfo}"`)

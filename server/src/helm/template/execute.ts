@@ -32,16 +32,16 @@ export interface Template {
 
 export interface Environment {
   find(name: string): Template | undefined
-  /** Is told of each key that is looked up, and whether the condition of an "if" does it. */
+  /** Called for each map lookup. `isCondition` is true inside the condition of an "if". */
   onRead?: ((dict: Dict, key: string, isCondition: boolean) => void) | undefined
   tracer?: Tracer | undefined
   depth: number
   isCondition?: boolean
 }
 
-/** Follows the way that a rendering takes through the templates. */
+/** Callbacks for observing the execution of templates. */
 export interface Tracer {
-  /** For an "if", "with" or "range", its condition comes next. */
+  /** Called before a statement runs, and so before the condition of an "if", "with" or "range" is evaluated. */
   onStatement(statement: Statement): void
   onStatementEnd?(statement: Statement): void
   onConstant?(text: string): void
@@ -50,7 +50,7 @@ export interface Tracer {
   /** `scope` is the same object for the variables of one run of a template. */
   onVariable?(scope: object, slot: number): void
   onAssignment?(scope: object, pipeline: Pipeline): void
-  /** The arguments of a function are evaluated. A "range" counts as one. */
+  /** Called after a function's arguments are evaluated. A "range" is also reported as a call. */
   onCall?(name: string, args: readonly Value[]): void
 }
 
@@ -187,7 +187,10 @@ function runRange(frame: Frame, control: Control, dot: Result): Jump {
   return entries.length === 0 ? runAll(frame, otherwise, dot) : undefined
 }
 
-/** nil leaves a pipeline as "no value". That is why `(.missing).key` works, while `.missing.key` fails. */
+/**
+ * Evaluates a pipeline and assigns its variables. A nil result becomes "no value", which is why `(.missing).key` works
+ * while `.missing.key` fails.
+ */
 function evaluatePipeline(frame: Frame, pipeline: Pipeline, dot: Result): Result {
   const { slots, commands } = pipeline
   let piped: Result[] = []
@@ -271,7 +274,7 @@ function callFunction(
   return invokeFunction(name, FUNCTIONS.get(name) ?? failAsUnsupported(`the function "${name}"`), given)
 }
 
-/** Functions can also look up keys. */
+/** Reports the map lookups of `index`, `get` and `dig` to `onRead`. */
 function reportKeys({ onRead, isCondition = false }: Frame, name: string, args: readonly Value[]): void {
   if (name !== 'index' && name !== 'get' && name !== 'dig') return
   let [value, ...keys]: (Value | undefined)[] = name === 'dig' ? [args.at(-1), ...args.slice(0, -2)] : [...args]

@@ -51,9 +51,12 @@ interface Parser {
   parts: Iterator<Part, undefined>
   /** What is left of the current action, in reverse order. */
   tokens: Token[]
-  /** The names that are in scope. The index is the slot, and -1 is that of the others. */
+  /** The variables in scope, indexed by slot. A variable that is out of scope resolves to slot -1. */
   variables: string[]
-  /** The slots of all names so far. Go accepts one of an "if" in its "else", and only fails if that runs. */
+  /**
+   * The slots of all variables declared so far. Go's parser accepts a variable from an "if" body in its "else", and
+   * only fails at run time.
+   */
   declared: Map<string, number[]>
   loops: number
   definitions: Map<string, Statement[]>
@@ -138,7 +141,7 @@ function parseControl(parser: Parser, type: Control['type'], { start, end }: Spa
   return { type, start, end, pipeline, body, otherwise }
 }
 
-/** The result is kept, because each further definition of a name asks about the same body. */
+/** Cached, because each redefinition of a name checks the same body again. */
 export const isBlankTemplate = memoizeByObject((body: readonly Statement[]): boolean =>
   body.every(statement => statement.type === 'text' && statement.text.trim() === ''),
 )
@@ -172,7 +175,7 @@ function parseAction(parser: Parser, { start, end }: Span): Statement | undefine
   return type === 'define' ? undefined : { type: 'template', start, end, name, pipeline }
 }
 
-/** Up to one of the closing words, or without any to the end of the text. */
+/** Parses statements up to one of the keywords in `closers`, or to the end of the text if `closers` is empty. */
 function parseList(
   parser: Parser,
   closers: readonly string[],
@@ -198,7 +201,7 @@ function parseList(
   return closers.length > 0 ? failRendering('an {{end}} is missing') : { body }
 }
 
-/** After an error, the definitions before it can still be used. */
+/** Parses a template without throwing. After a syntax error, the result still has the definitions that precede it. */
 export function parseTemplate(text: string): ParsedTemplate {
   const span = { start: 0, end: 0 }
   const definitions = new Map<string, Statement[]>()

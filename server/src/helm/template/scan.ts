@@ -9,7 +9,7 @@ export interface Token {
   isAttached: boolean
 }
 
-/** Text has no tokens. */
+/** An action with its tokens, or literal text without tokens. */
 export interface Part extends Span {
   tokens?: Token[]
 }

@@ -24,7 +24,7 @@ import { optionsWithApiServerVersion } from '../server-version.ts'
 import { documentsOfProblems, type Locate } from './place-diagnostic.ts'
 import { type DiagnosticWriter, moveRange, toDiagnostic } from './to-diagnostic.ts'
 
-/** The problems of a document, in lines counted from its own first one. */
+/** The cached check result of one YAML document. Line numbers are relative to the document's start. */
 export interface Checked {
   problems: Problem[]
   /** The same object as long as the problems are the same. */
@@ -41,7 +41,7 @@ export interface FileContext {
   snapshot: Snapshot
   /** The related files are still being read. */
   isIncomplete: boolean
-  /** It stays the same value while the files belong to the same targets. */
+  /** A cache key that keeps its identity while the files belong to the same targets. */
   layout: unknown
   /** The previous version of the file, if it is known. */
   old?: FindOld | undefined
@@ -166,7 +166,10 @@ export function createFileContext(
   }
 }
 
-/** Creates the context for a request that does not wait. It uses the last build, and counts as incomplete. */
+/**
+ * Creates the context for a request that must not wait for a build. It uses the last built snapshot, and is marked
+ * incomplete.
+ */
 export function fileContextWithoutBuild(
   { workspace }: LookupSources,
   uri: string,

@@ -21,7 +21,7 @@ import { moveDiagnostics } from './place-diagnostic.ts'
 import type { DiagnosticWriter } from './to-diagnostic.ts'
 import { type DocumentDiagnostics, keepVisible, updateAfterKeystroke } from './while-typing.ts'
 
-/** The problems of a file in one of its states. */
+/** The diagnostics of one version of a file. */
 export interface Report {
   version: number
   /** Equal for reports with the same problems for the same text. */
@@ -60,7 +60,7 @@ export function createDiagnosticReports(client: Client, sources: Sources): Repor
   const { checkAfterKeystroke, checkWithRelatedFiles } = createFileChecks(sources)
   let lastId = 0
 
-  /** The report has the id of the last one if the problems are the same. */
+  /** Creates a report. It reuses the previous ID if the diagnostics are unchanged. */
   function toReport({ uri, version }: OpenDocument, checked: readonly DocumentDiagnostics[]): Report {
     const lists = listVisible(checked)
     const last = lastReports.get(uri)
@@ -76,7 +76,7 @@ export function createDiagnosticReports(client: Client, sources: Sources): Repor
     isKeystroke: canSendLater && documents.typing.isActive() && lastReports.has(uri),
   })
 
-  /** Returns undefined if the check became outdated. */
+  /** Runs the quick check during typing, or else the full check. Returns undefined if the result became stale. */
   async function check(document: OpenDocument, options: CheckOptions, isStale: () => boolean) {
     const { revision, typedLine, isKeystroke } = readState(document)
     const mustStop = () => {
@@ -116,7 +116,7 @@ interface CheckInput {
 
 /** Creates the two checks of an open file: the quick check after a keystroke, and the full check. */
 function createFileChecks(sources: Sources) {
-  // Its results must not replace the results with the related files.
+  // The quick check has a separate cache, so that it does not evict the results of full checks.
   const standaloneChecker = createChecker(sources.converter, sources.writer)
   const toFileDiagnostics = createDiagnosticMover()
 
@@ -168,7 +168,10 @@ function createFileChecks(sources: Sources) {
 const listVisible = (checked: readonly DocumentDiagnostics[]): Diagnostic[][] =>
   checked.map(({ visible }) => visible).filter(({ length }) => length > 0)
 
-/** Converts diagnostics to the lines of the file. It keeps the results, because an edit does not move most documents. */
+/**
+ * Creates a function that converts document-relative diagnostics to file lines. Results are cached, because an edit
+ * does not move most documents.
+ */
 function createDiagnosticMover(): (checked: Checked, line: number, fileContext: FileContext) => Diagnostic[] {
   const moved = new WeakMap<Diagnostic[], { line: number; items: Diagnostic[] }>()
   return (checked, line, { locate }) => {

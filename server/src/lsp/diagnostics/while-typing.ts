@@ -31,7 +31,7 @@ export function* updateAfterKeystroke(
 ): Task<DocumentDiagnostics[]> {
   const { previousByDocument, replaced, edited, follow } = compareDocuments(previous, documents)
   const stillVisible = replaced.flatMap(({ visible }) => visible).flatMap(follow)
-  const refuted = (yield* mapTask(replaced, old => findRefuted(old, check))).flat().flatMap(follow)
+  const falsePositives = (yield* mapTask(replaced, old => findFalsePositives(old, check))).flat().flatMap(follow)
   return yield* mapTask(documents, function* (streamDocument) {
     const unchanged = previousByDocument.get(streamDocument.document)
     if (unchanged) return moveDocument(unchanged, streamDocument)
@@ -39,7 +39,7 @@ export function* updateAfterKeystroke(
       ({ range }) => edited.findLast(({ line }) => line <= range.start.line) === streamDocument,
     )
     const { visible, heldBack } = yield* check.now(streamDocument)
-    const known = [...kept, ...refuted]
+    const known = [...kept, ...falsePositives]
     return { streamDocument, visible: [...kept, ...subtract(visible, known)], heldBack: subtract(heldBack, known) }
   })
 }
@@ -73,8 +73,11 @@ function compareDocuments(previous: readonly DocumentDiagnostics[], documents: r
   return { previousByDocument, replaced, edited, follow: createEditFollower(oldDocuments, edited) }
 }
 
-/** Finds the diagnostics that a document only has without the other files, such as a disable comment that seems unused. */
-function* findRefuted(
+/**
+ * Finds the false positives of the standalone check: diagnostics that the previous report did not have, such as a
+ * disable comment that seems unused without the other files.
+ */
+function* findFalsePositives(
   { streamDocument, visible, heldBack }: DocumentDiagnostics,
   check: StandaloneCheck,
 ): Task<Diagnostic[]> {
@@ -143,7 +146,7 @@ function matchByText(before: readonly Line[], after: readonly Line[]): [number, 
   })
 }
 
-/** The places in other documents stay as they are until the pause. */
+/** Shifts diagnostics by `lines`. Their related locations are not updated until the next full check. */
 const moveAll = (diagnostics: Diagnostic[], lines: number): Diagnostic[] =>
   lines === 0
     ? diagnostics

@@ -1,4 +1,4 @@
-/** Sends the problems of files that need not be open, and keeps those up to date that it has sent. */
+/** Publishes the diagnostics of a workspace check, including closed files, and keeps them up to date. */
 
 import {
   type Connection,
@@ -95,8 +95,8 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
 const NO_DIAGNOSTICS = JSON.stringify([])
 
 /**
- * Finds the same diagnostics as for an open file. Hints are left out, because they only fade text, and no editor lists
- * them. In a file that is disabled, errors are warnings.
+ * Computes a file's diagnostics for the workspace check. Hints are omitted, because they only fade text. Severities can
+ * be lowered, for example in a resource that its kustomization omits.
  */
 async function findDiagnostics(
   sources: Sources,

@@ -15,8 +15,8 @@ export interface Baselines {
   /** Whether a file has an earlier version that lacks this document. A new file has none. */
   isChanged(uri: string, document: YamlDocument): boolean
   /**
-   * Returns the lookup of the file's earlier problems. It is the same object while the file and the options stay the
-   * same.
+   * Returns the lookup for the earlier versions of the file's objects. It is cached while the file and the options stay
+   * the same.
    */
   find(uri: string, options: CheckOptions): FindOld | undefined
 }

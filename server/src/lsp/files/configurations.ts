@@ -5,7 +5,7 @@ import { ruleIds } from '../../rules/index.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 
 export interface ConfigurationFile {
-  /** In the encoding of the client. */
+  /** Percent-encoded like the client's URIs. */
   uri: string
   config: Config
   /** Whether it excludes a file from all checks. */

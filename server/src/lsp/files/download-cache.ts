@@ -1,4 +1,4 @@
-/** Follows the cache of downloads, which this server, another one or a terminal can fill. */
+/** Watches the download cache, which this server, another server or the command line can fill. */
 import type { FindDownload } from '../../api/download.ts'
 import type { Downloads } from '../environment.ts'
 import { DOWNLOAD_SCHEME } from '../protocol.ts'
@@ -12,7 +12,7 @@ export interface DownloadCache {
   /** Whether a file is in the cache, and therefore not a file of the user. */
   contains(uri: string): boolean
   onChanged(listener: () => void): void
-  /** Runs a download after the earlier ones. What it adds to the cache counts as one change, at its end. */
+  /** Queues a download. Listeners are notified once, when it ends. */
   fill<T>(download: () => Promise<T>): Promise<T>
 }
 

@@ -1,4 +1,7 @@
-/** Files are related if they share a configuration file, or without one, a folder of the workspace. */
+/**
+ * Groups related files, with one snapshot per group. Files are related if they share a .whichrule.yaml or, without one,
+ * a workspace folder.
+ */
 
 import type { TargetDefinition } from '../../api/target.ts'
 import type { Target } from '../../config/targets.ts'

@@ -3,7 +3,7 @@ import { isGoFile, isGoVendorIndex, isManifestFileName, mayBeDataFile, mayMatter
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import { formatCount } from '../../base/wording.ts'
-import { createManifestRoom } from '../../workspace/manifest-room.ts'
+import { createManifestSizeLimiter } from '../../workspace/manifest-room.ts'
 import { type SourceFile, savedFile, unreadFile } from '../../workspace/source-file.ts'
 import { mayBeManifest } from '../../workspace/supported-objects.ts'
 import { type FileContent, FileRequest, FilesRequest } from '../protocol.ts'
@@ -38,7 +38,7 @@ export function decodeFileContent(sent: FileContent): Content {
   return 'base64' in sent ? Uint8Array.from(atob(sent.base64), char => char.charCodeAt(0)) : sent.text
 }
 
-/** The files of the folders at one time, up to a total size. */
+/** One listing of the workspace folders, with a reader that enforces the size limits. */
 export interface ListedFiles {
   uris: readonly string[]
   /** Go files are not among `uris`. They do not count for the limit, because only the few with markers are kept. */
@@ -53,7 +53,7 @@ export interface ListedFiles {
   read(uri: string, use?: FileUse): Promise<SourceFile | undefined>
 }
 
-/** What names a file. Its content is then kept whatever its name is. */
+/** How a file is referenced. A referenced file's content is kept regardless of its extension. */
 export interface FileUse {
   /** A target names it as Helm values. */
   isValues?: boolean
@@ -114,8 +114,8 @@ const createNotices = (connection: Connection): Notices => ({
  * than a text.
  */
 function createLimitedReader(source: FileSource, charts: ChartFolders, notices: Notices): ListedFiles['read'] {
-  const hasRoomForManifest = createManifestRoom()
-  const hasRoomForData = createDataRoom()
+  const hasRoomForManifest = createManifestSizeLimiter()
+  const hasRoomForData = createDataBudget()
   return async (uri, use = {}) => {
     const content = await source.read(uri).catch(error => (error instanceof Error ? error : new Error(`${error}`)))
     if (content instanceof Error) return notices.skipFile(uri, content.message)
@@ -141,8 +141,8 @@ export const isOnlyForMarkers = (uri: string, charts: ChartFolders): boolean =>
   isGoFile(uri) && charts.chartFileOf(uri) === undefined
 
 /**
- * Decides how much of a file is kept, and for which limit it counts. Data is only read by a chart, a kustomization or
- * the search for markers. A file whose content cannot matter counts for no limit.
+ * Classifies a file as a manifest, data or irrelevant, which decides whether its text is kept and which size limit
+ * applies. Data is only read by charts, kustomizations and the search for markers.
  */
 export function toSourceFile(
   uri: string,
@@ -176,7 +176,7 @@ const MAY_HAVE_OBJECT = /\b(?:apiVersion|kind)["']?:/
  * Returns a function that reserves a file's length within the limit for data files, and says whether it fits. A file
  * that is read again only counts once.
  */
-function createDataRoom(): (uri: string, length: number) => boolean {
+function createDataBudget(): (uri: string, length: number) => boolean {
   const lengths = new Map<string, number>()
   let sum = 0
   return (uri, length) => {

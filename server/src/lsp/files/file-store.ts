@@ -1,4 +1,7 @@
-/** Keeps the saved and the open files of some folders in their groups. It is discarded as a whole if configurations change. */
+/**
+ * Stores the workspace's saved and open files, sorted into groups of related files. The store is replaced when a
+ * configuration changes.
+ */
 
 import {
   findOtherToolByFileName,
@@ -42,7 +45,10 @@ export interface FileStore {
    * before a role was read.
    */
   takeUnreadGoFiles(): string[]
-  /** Returns the files with other names than manifests that kustomizations have begun or ceased to name, each only once. */
+  /**
+   * Returns the files without a manifest extension that kustomizations started or stopped referencing since the last
+   * call.
+   */
   takeChangedKustomizeFiles(): string[]
   /** The Go files that were read and have markers. */
   markerFiles(): string[]
@@ -52,7 +58,10 @@ export interface FileStore {
   sync(): string[]
   /** Reads the saved file if it can affect any result. Returns whether it has changed. */
   read(uri: string): Promise<boolean>
-  /** Makes files of other contents, such as those of the last commit, for each group that would have them. */
+  /**
+   * Converts other versions of files, such as the last commit's, to source files for each group that would contain
+   * them.
+   */
   versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[]
 }
 

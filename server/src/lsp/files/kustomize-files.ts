@@ -1,4 +1,4 @@
-/** kustomize reads a resource or a patch whatever its name is, so the listing of a folder does not have all of them. */
+/** Tracks kustomize resources and patches that the listing by extension misses. kustomize accepts any file name. */
 
 import { isManifestFileName } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
@@ -10,16 +10,16 @@ import {
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { encodeUriSegment } from './file-kinds.ts'
 
-/** The files that kustomizations take in, and that are not named like manifests. They need not exist. */
+/** The files without a manifest extension that kustomizations reference. They need not exist. */
 export interface KustomizeFiles {
   has(uri: string): boolean
   /** Notes the current version of a kustomization. Without `file`, it is gone. */
   putKustomization(uri: string, file: SourceFile | undefined): void
-  /** Returns the files that kustomizations have begun or ceased to name since the last call. */
+  /** Returns the files that kustomizations started or stopped referencing since the last call. */
   takeChanges(): string[]
 }
 
-/** Creates an empty record of what kustomizations name. It only ever has the files that `canRead` accepts. */
+/** Creates an empty tracker. It ignores references that `canRead` rejects. */
 export function createKustomizeFiles(canRead: (uri: string) => boolean): KustomizeFiles {
   const kustomizations = new Map<string, SourceFile>()
   let namedUris = new Set<string>()

@@ -1,6 +1,9 @@
 /** URIs with a meaning for both the client and the server. Unlike protocol.ts, this loads no library. */
 
-/** A question about all files of a folder is asked in its configuration file, which does not have to exist. */
+/**
+ * Returns the URI of a folder's .whichrule.yaml. Queries about the whole folder use it as their document, even if it
+ * does not exist.
+ */
 export const configurationUriIn = (folder: string): string => `${folder.replace(/\/$/, '')}/.whichrule.yaml`
 
 export const isConfigurationUri = (uri: string): boolean => uri.endsWith('/.whichrule.yaml')

@@ -1,7 +1,8 @@
 /**
- * Tracks the time since the last keystroke. While keystrokes arrive, only the edited document is checked, so the cost of
- * a keystroke does not grow with the repository. At the pause, all files are checked. When typing is finished, no
- * diagnostic is held back anymore. The server cannot see the cursor, so only time decides.
+ * Debounces keystrokes with two delays. Until the pause (`PAUSE_MS`), only the edited document is checked, so the cost
+ * of a keystroke does not grow with the repository. At the pause, open files are checked against their related files.
+ * When typing is finished (`FINISH_MS`), held-back diagnostics appear. The server cannot see the cursor, so only time
+ * decides.
  */
 export interface Typing {
   /** True from a keystroke until the pause. */
@@ -38,8 +39,8 @@ export function createTyping(): Typing {
     isActive: pause.isRunning,
     isFinished: () => !end.isRunning(),
     pressKey(hasSyntaxError) {
-      // A key without its colon is a syntax error. A full check would discard the document's results for a moment, so
-      // the pause lasts until typing is finished.
+      // A YAML key without its colon is a syntax error. A full check would make the document's results flicker, so it
+      // is postponed until typing is finished.
       pause.restart(PAUSE_MS, () => {
         if (!hasSyntaxError()) for (const listener of pause.end()) listener()
       })

@@ -18,8 +18,8 @@ export interface Workspace {
   /** Returns the related files after all of them were read, and their targets were built. */
   whenRead(uri: string): Promise<Snapshot>
   /**
-   * Builds the changed targets in steps, so that code that cannot pause finds them ready. Nothing is built while the
-   * user types. Returns false if `isStale` stopped it.
+   * Rebuilds the changed targets without blocking, so that synchronous code finds them cached. Waits while the user
+   * types. Returns false if `isStale` canceled the build.
    */
   whenBuilt(uri: string, isStale: () => boolean): Promise<boolean>
   /**
@@ -104,7 +104,10 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
   })
   let currentReading = createReading([])
 
-  /** Takes in the editor's texts, and starts to read the files that were closed or that an edited kustomization names. */
+  /**
+   * Copies the editor's text into the store, and starts reading files that were closed or that an edited kustomization
+   * now references.
+   */
   function syncOpenFiles(): void {
     const reading = currentReading
     const closedUris = reading.store.sync()
@@ -130,7 +133,10 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     return store.groupOf(uri).snapshot({ kubernetesVersion, findDownload: downloadCache.findDownload() }, isIncluded)
   }
 
-  /** Builds the targets of a file's group. Files can be edited during each pause, so it repeats until none was. */
+  /**
+   * Builds the targets of a file's group. Edits can arrive whenever the task yields, so it repeats until the snapshot
+   * is stable.
+   */
   function* build(uri: string): Task<true> {
     for (;;) {
       const snapshot = takeSnapshot(uri)
@@ -145,8 +151,8 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     }
   }
 
-  /** Returns false if a key or `isStale` stopped it. */
-  async function buildUntilKey(uri: string, isStale: () => boolean): Promise<boolean> {
+  /** Builds the targets. Returns false if a keystroke or `isStale` interrupted the build. */
+  async function buildUntilKeystroke(uri: string, isStale: () => boolean): Promise<boolean> {
     const mustStop = () => typing.isActive() || isStale()
     if (typing.isActive()) return false
     return (await progress.showSharedWork('Building targets', runCancellable(build(uri), mustStop))) ?? false
@@ -155,7 +161,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
   async function whenBuilt(uri: string, isStale = () => false): Promise<boolean> {
     while (!isStale()) {
       await typing.whenPaused()
-      if (await buildUntilKey(uri, isStale)) return true
+      if (await buildUntilKeystroke(uri, isStale)) return true
     }
     return false
   }
@@ -254,7 +260,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
       return takeSnapshot(uri)
     },
     async whenBuilt(uri, isStale) {
-      // After each edit, an editor sends several requests at once. A hover among them would wait for the start of each.
+      // An editor sends several requests after each edit. Queueing the slow requests lets a hover be answered first.
       await waitInWorkQueue()
       return whenBuilt(uri, isStale)
     },
@@ -268,7 +274,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
       if (currentReading.store.files().uris.length > QUICK_BUILD.files)
         return takeSnapshot(uri) === currentReading.store.groupOf(uri).lastBuilt
       const deadline = performance.now() + QUICK_BUILD.ms
-      return buildUntilKey(uri, () => performance.now() > deadline)
+      return buildUntilKeystroke(uri, () => performance.now() > deadline)
     },
     lastBuilt: uri => currentReading.store.groupOf(uri).lastBuilt,
     changed: readAgain,

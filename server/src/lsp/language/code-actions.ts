@@ -68,7 +68,10 @@ export function* handleCodeActions(text: OpenText, params: CodeActionParams): Ta
   return actions
 }
 
-/** Returns a command, the data with which the client asks for the edit later, or the edit. Without an edit, it is undefined. */
+/**
+ * Returns an action's payload: a command, the `data` for a later resolve request, or the edit itself. Returns undefined
+ * if no edit is found.
+ */
 function* describeEffect(text: OpenText, pending: PendingAction, range: Range): Task<Partial<CodeAction> | undefined> {
   const { session, uri, document } = text
   if (pending.command) return { command: pending.command }

@@ -20,7 +20,7 @@ import { openChartTarget, targetWithOtherNames } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 import { createChangeLenses } from './change-lens.ts'
 
-/** The places of lenses in the client's characters. */
+/** Caches the lens positions of each document, in the client's position encoding. */
 const createLensPlaceCache = (converter: Converter): PerDocument<LensPlace[]> =>
   cachePerDocumentSettings(converter, ({ uri, stream, fileContext, toClient }) =>
     findLensPlaces(uri, stream, fileContext).map(place => ({ ...place, range: toClient(place.range) })),

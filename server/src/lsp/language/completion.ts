@@ -99,7 +99,7 @@ function containsTypedText({ range, filterText, label }: Completion, line: strin
   return (filterText ?? label).toLowerCase().includes(typed.toLowerCase())
 }
 
-/** The item with its documentation, if the file has not changed since. */
+/** Adds the documentation to a completion item, unless the file has changed since the item was offered. */
 export function resolveCompletion(text: OpenText, item: CompletionItem): CompletionItem {
   const { session, document, uri, stream, features } = text
   const data = readCompletionData(item)

@@ -1,4 +1,4 @@
-/** Edits that allow a request, or log it at a level, as edits of the lines that the client has. */
+/** Answers whichrule/allow: finds the edits that allow or log a request, and converts them to line-based LSP edits. */
 import { diffArrays } from 'diff'
 import { CreateFile, LSPErrorCodes, type TextEdit, type WorkspaceEdit } from 'vscode-languageserver'
 import type { Allowance } from '../../api/allow.ts'
@@ -46,7 +46,7 @@ function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, pa
 
 const NOT_DENIED = 'Nothing in the files denies the request.'
 
-/** `nothingToDo` is the reason if there is no edit, and no request stays denied. */
+/** Converts the engine's result to the protocol's. `nothingToDo` is the message if no edit is needed. */
 function toAllowResult(
   { edits, remaining, advice = [] }: Allowance,
   snapshot: Snapshot,
@@ -121,6 +121,7 @@ export function* findPermissionEdit(text: OpenText, requests: readonly ApiReques
   return toBestWorkspaceEdit(toAllowResult(allowance, snapshot, text.session.client.encoding, NOT_DENIED), text)
 }
 
+/** Converts the best edit that the client can apply to a workspace edit. Returns an error if there is none. */
 function toBestWorkspaceEdit(
   { edits, reason }: AllowResult,
   { session: { client, documents } }: OpenText,

@@ -62,7 +62,10 @@ const mergeDiffs = (diffs: readonly Diff[]): Diff => ({
 
 const createDiffCache = () => ({ reuse: createReuse(), baselineSnapshots: new Map<string, Snapshot>() })
 
-/** The diff of a group of related files. The page and all lenses share it until something changes. */
+/**
+ * Returns the cached diff task of a group of related files. The diff page and all lenses share it until an input
+ * changes.
+ */
 export async function diffOfFileGroup(session: Session, group: string): Promise<() => Task<Diff>> {
   const { workspace, baselines, selections, scopes, converter } = session
   const { options } = await scopes.settingsFor(group)

@@ -16,7 +16,7 @@ import { runCancellable } from '../turn.ts'
 /** Answers whichrule/missingSources for the whole workspace. */
 export async function handleMissingSources(session: Session, token: CancellationToken): Promise<MissingSource[]> {
   const downloads = requireDownloads(session)
-  // With the function that answers use, the targets are not built again.
+  // Reusing the session's lookup function avoids rebuilding the targets.
   const findDownload = session.downloadCache.findDownload() ?? downloads.open()
   const sources = await findMissingInWorkspace(session, findDownload, token)
   if (token.isCancellationRequested) throw requestCancelledError()

@@ -10,7 +10,7 @@ import { verdictReasonParts } from '../../output/connections/words.ts'
 import { parseConnectionEnd } from '../../request/connection.ts'
 import type { ReachOverview, ReachOverviewRow, ReachPair } from '../protocol.ts'
 
-/** The list that the terminal shows, with the requests that explain its rows. */
+/** Builds the same connection overview as the command line, and adds an explain request to each pair. */
 export function toReachOverview(reach: Reach): ReachOverview {
   const { sections, denied } = buildOverview(reach)
   const missingRows = sections.reduce((sum, { rows }) => sum + Math.max(rows.length - DISPLAY_LIMITS.entries, 0), 0)
@@ -47,7 +47,7 @@ function toRow(reach: Reach, { connections, ...row }: OverviewRow): ReachOvervie
 function toPair(reach: Reach, connection: PeerConnection): ReachPair {
   const { from, to } = connection
   const text = [from, to].map(peer => listFirstNames(listPeerTitles([peer]))).join(' → ')
-  // Within one peer, the last member is not the source, if there are several.
+  // For a connection within one peer group, the first and last members are used, so that the ends differ if possible.
   const ends = [from.members[0], from === to ? to.members.at(-1) : to.members[0]]
   const [source, destination] = ends.map(end => end && nameInRequest(end))
   if (source && destination) return { text, request: `${source} -> ${destination}` }

@@ -1,4 +1,4 @@
-/** Lets a client show, select and save what answers are about. */
+/** Handles the requests of the target picker. */
 
 import type { CancellationToken } from 'vscode-languageserver'
 import { flatMapTask, type Task } from '../../base/task.ts'
@@ -68,7 +68,7 @@ function createSelectHandler({ selections }: Session, onSelected: () => void) {
   return async (params: { selection: unknown }, token: CancellationToken): Promise<SelectResult> => {
     const uri = readUriParam(params)
     const selectedTarget = params.selection ? readSelectionParam(params) : undefined
-    // The last choice counts, even if an earlier one takes longer.
+    // The latest selection wins, even if an earlier one finishes later.
     latestSelection?.abort()
     const selection = new AbortController()
     latestSelection = selection
@@ -84,12 +84,9 @@ function createSelectHandler({ selections }: Session, onSelected: () => void) {
   }
 }
 
-/**
- * Reads `params.choice`. The keys are always in the same order, so that equal choices are recognized and share their
- * build.
- */
+/** Reads `params.selection`. The keys are always in the same order, so that equal selections share a cached build. */
 function readSelectionParam(params: unknown): SelectedTarget {
-  const selection = readObjectParam(readObjectParam(params, 'params').selection, 'choice')
+  const selection = readObjectParam(readObjectParam(params, 'params').selection, 'selection')
   const text = (key: string) => readOptionalTextParam(selection, key)
   const list = (key: string) => {
     const texts = [selection[key]].flat().filter(value => typeof value === 'string')
@@ -120,11 +117,11 @@ function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options 
     return { ...common, names, selection, assumptions: [], gaps, objectsUri: cluster.uri }
   }
   const chosen = (yield* openTarget(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
-  // A choice only counts as selected while the files still have its target.
+  // A selection only applies while its target still exists in the files.
   const isSelected = options.target !== undefined
   const onlyTarget = chosen.length === 1 ? chosen[0] : undefined
   const configured = onlyTarget && snapshot.settings.targets?.find(({ name }) => name === onlyTarget.path)
-  const detected = onlyTarget && toChoice(onlyTarget)
+  const detected = onlyTarget && toSelectedTarget(onlyTarget)
   return {
     ...common,
     isSelected,
@@ -135,7 +132,7 @@ function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options 
   }
 }
 
-const toChoice = (target: Target): SelectedTarget =>
+const toSelectedTarget = (target: Target): SelectedTarget =>
   isChart(target) ? { helm: target.path } : { kustomize: target.path }
 
 /**

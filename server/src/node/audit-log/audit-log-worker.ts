@@ -1,5 +1,5 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { countEvents } from './count-events.ts'
 
-/** Counts the events of each part of a log that it gets. */
+/** The worker thread: counts the events in each log chunk that it receives. */
 parentPort?.on('message', (lines: Uint8Array) => parentPort?.postMessage(countEvents(lines, workerData)))

@@ -11,22 +11,25 @@ export interface LoggedEvent {
   request: ApiRequest
 }
 
-/** By the JSON text of a LoggedEvent. "" is for lines that are no audit events, for example because they are damaged. */
+/** Counts keyed by the JSON of a `LoggedEvent`. The key "" counts lines that are not valid audit events. */
 export type EventCounts = Map<string, LogVolume & { bodies?: BodySizes }>
 
-/** Replaces object names that make no difference. No name contains a slash. */
+/** The placeholder for object names that the policy does not mention. No real name contains a slash. */
 const OTHER_NAME = '/'
 
-/** Counts the events in complete lines. `names` are the object names that make a difference. */
+/**
+ * Counts the events in a chunk of complete lines. `names` are the policy's resourceNames; all other names are counted
+ * together.
+ */
 export function countEvents(lines: Uint8Array, names: ReadonlySet<string>): EventCounts {
-  // One character for each byte is the fastest text. The few texts that are returned get their real characters at the end.
+  // Latin-1 is the fastest decoding. Only the few result keys are decoded as UTF-8, at the end.
   const text = Buffer.from(lines.buffer, lines.byteOffset, lines.length).toString('latin1')
   const counts: EventCounts = new Map()
   for (let start = 0, end = 0, next = 0; start < text.length; start = end + 1) {
     end = text.indexOf('\n', start)
     if (end < 0) end = text.length
     if (next >= 0 && next <= start) next = text.indexOf(BEGINNING, start + 1)
-    // With another event in it, the line was not written to its end.
+    // If another event starts within the line, the first event was truncated.
     const isWhole = (next < 0 || next > end) && text[end - 1] === '}'
     const event = (isWhole && readQuickly(text, start, names)) || readSlowly(text.slice(start, end), names)
     if (event === undefined) continue
@@ -73,7 +76,9 @@ function matchEvent(text: string, start: number): RegExpExecArray | null {
   }
 }
 
-/** undefined if the line has another form, or escapes in a text that is needed. */
+/**
+ * The fast path: extracts an event's key with a regular expression. Returns undefined if the line needs a JSON parser.
+ */
 function readQuickly(text: string, start: number, names: ReadonlySet<string>): string | undefined {
   const match = matchEvent(text, start)
   if (!match) return undefined
@@ -90,7 +95,10 @@ function readQuickly(text: string, start: number, names: ReadonlySet<string>): s
   return `{"level":"${level}","stage":"${stage}","request":{"user":${who},"verb":"${verb}",${what}}}`
 }
 
-/** The same for any JSON; undefined for an empty line. */
+/**
+ * The fallback: extracts an event's key with JSON.parse. Returns "" for an invalid event, and undefined for an empty
+ * line.
+ */
 function readSlowly(line: string, names: ReadonlySet<string>): string | undefined {
   if (line.trim() === '') return undefined
   // An exception for each line of another kind of file would be slow.

@@ -1,6 +1,6 @@
 /**
- * Sums up audit logs by the rules of a policy, without keeping a log in memory. Worker threads count the events of each
- * part by what a policy can distinguish (`count-events.ts`), so only a few different events are left to evaluate.
+ * Streams audit logs and totals their volume per policy rule. Worker threads group the events by the attributes that a
+ * policy can match (`count-events.ts`), so the policy is evaluated only once per group.
  */
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
@@ -61,7 +61,7 @@ async function countOnAllCores(
   const work = async (): Promise<void> => {
     const worker = new Worker(script, { workerData: new Set(names) })
     for await (const part of parts) {
-      // A small buffer can be a part of another one, which has to be copied.
+      // A buffer is only transferred if it owns its memory. Small buffers can share a pool, and are copied.
       worker.postMessage(part, part.length === part.buffer.byteLength ? [part.buffer as ArrayBuffer] : [])
       const [counts] = await once(worker, 'message')
       add(counts)
@@ -71,9 +71,12 @@ async function countOnAllCores(
   await Promise.all(Array.from({ length: availableParallelism() }, work))
 }
 
-/** Complete lines of a stream, which can be compressed with gzip. */
+/**
+ * Splits a stream, which may be gzipped, into large chunks of complete lines. Data before a read error is still
+ * yielded.
+ */
 export async function* readCompleteLines(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let begun: Uint8Array[] = []
+  let pendingChunks: Uint8Array[] = []
   let size = 0
   let failure: unknown
   try {
@@ -81,23 +84,23 @@ export async function* readCompleteLines(stream: AsyncIterable<Uint8Array>): Asy
       size += chunk.length
       const end =
         size < PART ? 0 : size > INPUT_LIMITS.auditLog.lineBytes ? chunk.length : chunk.lastIndexOf(LINE_FEED) + 1
-      if (end === 0) begun.push(chunk)
+      if (end === 0) pendingChunks.push(chunk)
       else {
-        yield Buffer.concat([...begun, chunk.subarray(0, end)])
-        begun = [chunk.subarray(end)]
+        yield Buffer.concat([...pendingChunks, chunk.subarray(0, end)])
+        pendingChunks = [chunk.subarray(end)]
         size = chunk.length - end
       }
     }
   } catch (error) {
     failure = error
   }
-  if (size > 0) yield Buffer.concat(begun)
+  if (size > 0) yield Buffer.concat(pendingChunks)
   if (failure) throw failure
 }
 
 const LINE_FEED = 10
 
-/** The first bytes decide, because standard input has no name. */
+/** Decompresses a stream if it starts with the gzip magic bytes. Standard input has no file extension to go by. */
 async function* unzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const iterator = stream[Symbol.asyncIterator]()
   const { value: first, done } = await iterator.next()
@@ -114,7 +117,7 @@ async function* unzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
   else yield* gunzipped(whole())
 }
 
-/** Also returns what comes before an error, which a pipe would lose. */
+/** Decompresses a gzip stream. Unlike `pipe`, this also yields the data before an error. */
 async function* gunzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const gunzip = createGunzip({ chunkSize: 1_000_000 })
   let chunks: Uint8Array[] = []

@@ -9,7 +9,7 @@ export interface Origin
 
 export type Source = Origin & LogVolume
 
-/** All nodes are one source, because they do the same. */
+/** All nodes count as one source, because they send the same requests. */
 export const NODES = 'system:nodes'
 
 export function originOfRequest(request: ApiRequest): Origin {

@@ -8,7 +8,7 @@ import type { Minor } from '../../kubernetes/version.ts'
 export const ENGINES = ['clickhouse', 'duckdb'] as const
 export type Engine = (typeof ENGINES)[number]
 
-/** What the engines write differently. */
+/** The SQL syntax that differs between the database engines. */
 interface Dialect {
   /** The fields of an event. Those that are missing, or all of a damaged one, are NULL or empty. */
   parsed: string
@@ -43,7 +43,7 @@ const DIALECTS: Readonly<Record<Engine, Dialect>> = {
   },
 }
 
-/** A query that gives each event of an audit log its rule, and adds them up like `openTally`. */
+/** Builds a SQL query that assigns each audit event to its rule, and totals the events like `createLogTally`. */
 export function buildAuditLogQuery(engine: Engine, { policy, version }: AcceptedPolicy): string {
   const dialect = DIALECTS[engine]
   const rules = policy.rules.map(rule => `WHEN ${conditionOf(rule, version, dialect)} THEN ${rule.index + 1}`)
@@ -76,7 +76,7 @@ FROM decided GROUP BY rule, level ORDER BY bytes DESC;
 `
 }
 
-/** In the words of the table that --log prints. */
+/** Returns the SQL expression for a rule's level, with the same labels as the table of --log. */
 function levelOf(policy: AuditPolicy, rule: AuditRule, { text }: Dialect): string {
   const { level, omitStages } = outcomeOfAuditRule(policy, rule)
   if (level === 'None') return text('not logged')
@@ -84,7 +84,7 @@ function levelOf(policy: AuditPolicy, rule: AuditRule, { text }: Dialect): strin
   return `CASE WHEN ${sqlIn('stage', omitStages, text)} THEN 'stage omitted' ELSE ${text(level)} END`
 }
 
-/** The conditions of match/conditions.ts. */
+/** Translates a rule to a SQL condition. Mirrors audit-policy/evaluate/conditions.ts. */
 function conditionOf(rule: AuditRule, version: Minor, dialect: Dialect): string {
   const { text, sharesOne } = dialect
   const conditions = [

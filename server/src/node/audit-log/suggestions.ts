@@ -11,8 +11,8 @@ import { byBytesDescending, NODES, type Origin, originOfRequest, type Source } f
 const SMALLEST_SHARE = 0.01
 
 /**
- * Rules for the largest routine sources of a log. None of them can drop an operation of the coverage table, or one of the
- * user's own, whoever sends it.
+ * Suggests `level: None` rules for the largest sources of routine events. No suggestion drops an operation from the
+ * coverage table or from the user's configuration, for any user.
  */
 export function suggestAuditRules(
   logged: readonly Source[],
@@ -44,7 +44,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, numbe
 
 const HEALTH_CHECK = /^\/(?:livez|readyz|healthz)(?:\/[a-z0-9/-]+)?$/
 const READ: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
-/** Their changes only show that something is alive, what happened, or that a permission was checked. */
+/** Resources whose writes are only heartbeats, status reports or permission checks. */
 const ROUTINE_WRITES: ReadonlySet<string> = new Set([
   ...['leases.coordination.k8s.io', 'events.', 'events.events.k8s.io', 'endpoints.', 'endpointslices.discovery.k8s.io'],
   'subjectaccessreviews.authorization.k8s.io',
@@ -52,7 +52,7 @@ const ROUTINE_WRITES: ReadonlySet<string> = new Set([
 /** Administrators use this account in some distributions. */
 const ADMIN = 'system:admin'
 
-/** Health checks, and what components of the cluster read and report all the time. Requests of people are never routine. */
+/** Checks whether a source is noise: health checks, or the reads and routine writes of system components. */
 function isRoutine({ user, verb, apiGroup, resource, subresource, path }: Source): boolean {
   if (user === undefined) return false
   if (resource === '') return HEALTH_CHECK.test(path)
@@ -63,7 +63,7 @@ function isRoutine({ user, verb, apiGroup, resource, subresource, path }: Source
 const targetOf = ({ verb, apiGroup, resource, subresource, path }: Origin): string =>
   JSON.stringify([verb, apiGroup, resource, subresource, path])
 
-/** Sources that differ only in the verb. */
+/** Builds the rule that drops `sources`, which must differ only in their verb. */
 function ruleFor(sources: readonly Source[]): LogSuggestion['rule'] {
   const [{ user = '', apiGroup, resource, subresource, path } = sources[0] as Source] = sources
   return {

@@ -22,21 +22,21 @@ interface Row extends Omit<LogRule, 'sources'> {
   sources: Map<string, Source>
 }
 
-/** What equal events count for, and how the policy would log them, if at all. */
+/** The totals that a group of equal events is added to, and how the policy would log them. */
 interface Counters {
   volumes: LogVolume[]
   logged?: RuleOutcome
-  /** The bytes that each event gains, because it has the name of its level. */
+  /** The size change per event that comes from the length of the new level's name. */
   growth?: number
 }
 
 /** Adds up the events of a log by the rules of a policy. The memory that it needs does not depend on the length of the log. */
 export function createLogTally({ policy, version, ownRequests = [] }: AcceptedPolicy) {
   const evaluate = compileAuditPolicy(policy, version)
-  const totals: Totals = { ...nothing(), unread: 0, predictedBytes: 0, higherLevel: nothing(), rows: new Map() }
+  const totals: Totals = { ...emptyVolume(), unread: 0, predictedBytes: 0, higherLevel: emptyVolume(), rows: new Map() }
   const known = new Map<string, Counters>()
   return {
-    /** The object names that make a difference. */
+    /** The object names that the policy mentions. */
     names: policy.rules.flatMap(({ resources }) => resources.flatMap(({ resourceNames }) => resourceNames)),
     add(counts: EventCounts): void {
       for (const [text, { events, bytes, bodies }] of counts) {
@@ -65,7 +65,7 @@ export function createLogTally({ policy, version, ownRequests = [] }: AcceptedPo
   }
 }
 
-/** The text has parts of a line that were copied without a check, so it can be damaged. */
+/** Parses an event key. It can be invalid JSON, because the fast path copies parts of a line without validation. */
 function parseLoggedEvent(text: string): LoggedEvent | undefined {
   try {
     return JSON.parse(text)
@@ -74,16 +74,17 @@ function parseLoggedEvent(text: string): LoggedEvent | undefined {
   }
 }
 
+/** Evaluates the policy for an event, and finds or creates the counters for its rule and source. */
 function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Evaluate, totals: Totals): Counters {
   const outcome = evaluate(request)
   const { level, ruleIndex: rule, omitStages } = outcome
   const isStageOmitted = level !== 'None' && omitStages.includes(stage)
   const row = entryOf(totals.rows, `${rule} ${isStageOmitted}`, () => ({
-    ...{ rule, level, ...nothing(), ...(isStageOmitted && { isStageOmitted }) },
+    ...{ rule, level, ...emptyVolume(), ...(isStageOmitted && { isStageOmitted }) },
     sources: new Map(),
   }))
   const origin = originOfRequest(request)
-  const source = entryOf(row.sources, JSON.stringify(origin), () => ({ ...origin, ...nothing() }))
+  const source = entryOf(row.sources, JSON.stringify(origin), () => ({ ...origin, ...emptyVolume() }))
   const volumes: LogVolume[] = [totals, row, source]
   if (!isLoggedSource(row)) return { volumes }
   if (LEVELS.indexOf(level) > LEVELS.indexOf(before) && canHaveBody(outcome, stage)) volumes.push(totals.higherLevel)
@@ -125,7 +126,7 @@ function resultOf({ rows, ...totals }: Totals, policy: AuditPolicy, ownRequests:
   }
 }
 
-const nothing = (): LogVolume => ({ events: 0, bytes: 0 })
+const emptyVolume = (): LogVolume => ({ events: 0, bytes: 0 })
 
 /** Whether the policy logs the events of a row. */
 export const isLoggedSource = ({ level, isStageOmitted }: Pick<LogRule, 'level' | 'isStageOmitted'>): boolean =>

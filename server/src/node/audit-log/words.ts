@@ -19,7 +19,7 @@ export interface LogRow {
   level: string
 }
 
-/** What people read about a log. */
+/** The formatted report about an audit log. */
 export interface LogWords {
   title: string
   rows: LogRow[]

@@ -32,7 +32,10 @@ function systemCacheFolder({ LOCALAPPDATA, XDG_CACHE_HOME = '', HOME }: Environm
   return join(HOME || homeFolder(), process.platform === 'darwin' ? 'Library/Caches' : '.cache')
 }
 
-/** In a container, a user can lack a home. The root is then used, because others cannot write there. */
+/**
+ * Returns the home folder. A container user may have none; the fallback is the root folder, where other users cannot
+ * plant files.
+ */
 function homeFolder(): string {
   try {
     return homedir() || sep
@@ -41,7 +44,10 @@ function homeFolder(): string {
   }
 }
 
-/** Its time of modification changes whenever an entry is added or replaced. It does not exist before the first one. */
+/**
+ * Returns the folder with the cache entries. Its mtime changes whenever an entry is added or replaced. The first
+ * download creates it.
+ */
 export const cacheEntriesFolder = (folder: string): string => resolve(folder, 'downloads')
 
 export const cacheEntryPath = (folder: string, source: RemoteSource): string =>
@@ -51,7 +57,7 @@ export const cacheEntryPath = (folder: string, source: RemoteSource): string =>
 export function cacheEntryName(source: RemoteSource): string {
   const words = titleOfSource(source).match(/[A-Za-z0-9]+(?:\.[A-Za-z0-9]+)*/g) ?? []
   const title = words.join('-').slice(0, 48)
-  // A repository must not be able to choose a source with the same hash as the source of another repository.
+  // The hash must resist collisions, or one repository could poison another repository's cache entry.
   const hash = createHash('sha256').update(keyOfSource(source)).digest('hex').slice(0, 20)
   return `${title || source.type}-${hash}`
 }
@@ -60,7 +66,10 @@ export type ToUri = (path: string) => string
 
 const withSlashes: ToUri = path => path.replaceAll(sep, '/')
 
-/** Each call of the result looks at the disk again. `toUri` gets the absolute path of an entry. */
+/**
+ * Returns a function that looks up a source in the cache, and reads the disk on every call. `toUri` receives an entry's
+ * absolute path.
+ */
 export function openDownloadCache(folder: string = downloadCacheFolder(), toUri: ToUri = withSlashes): FindDownload {
   return source => {
     const entry = cacheEntryPath(folder, source)

@@ -38,7 +38,10 @@ function createHelm(isolation: Isolation): Helm {
   return async args => String(await runToolIsolated('helm', args, { ...isolation, env }))
 }
 
-/** Helm only uses the login and the certificates of "helm repo add" if the repository is named as it was there. */
+/**
+ * Pulls a chart from an HTTP repository. If the user has run "helm repo add" for it, that alias is used, because Helm
+ * only then applies the stored credentials and certificates.
+ */
 async function pullFromRepository(chart: RemoteChart, helm: Helm, pull: readonly string[]): Promise<void> {
   const { repository, name, version } = chart
   const alias = await findAlias(repository, helm)
@@ -61,6 +64,9 @@ async function findAlias(repository: string, helm: Helm): Promise<string | undef
   }
 }
 
+/**
+ * Pulls a chart from an OCI registry. Retries with plain HTTP for localhost, and with a range for a partial version.
+ */
 async function pullFromRegistry(chart: RemoteChart, helm: Helm, pull: readonly string[]): Promise<void> {
   const { repository, version } = chart
   try {
@@ -87,7 +93,7 @@ const PLAIN_HTTP = '--plain-http'
 export const isLoopbackRegistry = (repository: string): boolean =>
   /^oci:\/\/(?:localhost|127(?:\.(?:25[0-5]|2[0-4]\d|1?\d?\d)){3}|\[::1\])(?::\d+)?(?:\/|$)/.test(repository)
 
-/** Helm expects the "+" of a version, for which a tag has "_". */
+/** Returns Helm's arguments for an OCI reference. OCI tags write a version's "+" as "_", but Helm expects the "+". */
 function referenceArguments({ repository, name, version }: RemoteChart): string[] {
   const reference = `${repository}/${name}`
   if (isDigest(version)) return ['--', `${reference}@${version}`]

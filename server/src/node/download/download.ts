@@ -23,7 +23,7 @@ export interface DownloadOptions {
   /** The cache. */
   folder: string
   toUri?: ToUri
-  /** The sources that the targets lack. It is called once per round, each time with a new function. */
+  /** Lists the sources that the targets still need. Called once per round, with a fresh cache lookup. */
   findMissing(findDownload: FindDownload): Promise<readonly RemoteSource[]>
   /** Gets the sources again for which the server may have something newer. If that fails, the old entry stays. */
   update?: boolean
@@ -63,7 +63,9 @@ const LIMITS = INPUT_LIMITS.download
 
 const OVER_LIMIT = `One run downloads at most ${formatCount(LIMITS.sources)} sources, in ${LIMITS.rounds} rounds. To continue, run it again.`
 
-/** Repeats until nothing new appears, because a download can name further sources. Each source is tried once. */
+/**
+ * Downloads the missing sources in rounds, because a download can reference further sources. Each source is tried once.
+ */
 export async function downloadRemoteSources(options: DownloadOptions): Promise<DownloadResult> {
   const result: DownloadResult = { downloaded: [], failed: [] }
   const triedKeys = new Set<string>()
@@ -85,7 +87,10 @@ export async function downloadRemoteSources(options: DownloadOptions): Promise<D
   return result
 }
 
-/** What the next round gets. This contacts nothing. For an update, what can move looks missing until it has been tried. */
+/**
+ * Lists the sources for the next round, without using the network. With `update`, mutable sources count as missing
+ * until they have been tried.
+ */
 export async function listMissingSources(
   { folder, toUri, update, findMissing }: DownloadOptions,
   triedKeys: ReadonlySet<string> = new Set(),
@@ -129,7 +134,7 @@ async function downloadSource(source: RemoteSource, options: DownloadRun): Promi
     budget.spend(files.size * LIMITS.bytesPerFile)
     storeCacheEntry(folder, source, files)
   } catch (error) {
-    // A program that is stopped for the budget fails with a message of its own.
+    // If the program was stopped for exceeding the budget, this throws that error instead of the program's.
     budget.spend(0)
     throw error
   } finally {

@@ -1,7 +1,7 @@
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { truncate, withoutPeriod } from '../../base/wording.ts'
 
-/** Helm and kubectl use the words of Go, and Git those of curl. The first match counts. */
+/** Patterns for Go's error messages (Helm, kubectl) and curl's (Git). The first match wins. */
 const COMMON_CAUSES: readonly (readonly [words: RegExp, cause: string])[] = [
   [/proxyconnect|could not resolve proxy|CONNECT tunnel failed/i, 'The proxy does not connect to the server.'],
   [/no such host|could not resolve host/i, 'No such host.'],

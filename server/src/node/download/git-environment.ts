@@ -1,8 +1,11 @@
-/** The environment of every Git that contacts a server, also of one that kubectl starts for a remote kustomization. */
+/**
+ * The environment for every Git process that contacts a server, including those that kubectl starts for remote
+ * kustomizations.
+ */
 export const GIT_ENVIRONMENT = {
   // kustomize passes "?ref=--upload-pack=COMMAND" to Git as an option. Over SSH or for a local path, Git runs the command.
   GIT_ALLOW_PROTOCOL: 'https:http',
-  // No one could answer a question for a password.
+  // Password prompts are disabled, because there is no terminal.
   GIT_TERMINAL_PROMPT: '0',
   GIT_ASKPASS: '',
   GCM_INTERACTIVE: 'never',

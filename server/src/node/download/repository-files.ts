@@ -1,4 +1,4 @@
-/** Chooses what is kept of a Git repository, which comes from a server that no one has to trust. */
+/** Selects and validates the files to cache from an untrusted Git repository. */
 import { posix } from 'node:path'
 import { findOtherToolByFileName, isManifestFileName } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -11,7 +11,7 @@ const LIMITS = INPUT_LIMITS.download
 export interface TreeFile {
   /** From the root of the repository, with "/". */
   path: string
-  /** That of its blob. */
+  /** The blob ID. */
   id: string
   size: number
 }

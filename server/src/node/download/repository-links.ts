@@ -18,7 +18,10 @@ const ROOT: TreeEntry = { type: 'folder', path: '', id: '', size: 0 }
 
 const parentOf = (path: string): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
 
-/** Replaces each link with its target. `targets` has the text of each link. Throws if a link leaves the repository. */
+/**
+ * Replaces each link with a copy of its target. `linkTargets` maps link paths to their content. Throws if a link leaves
+ * the repository.
+ */
 export function resolveLinks(entries: readonly TreeEntry[], linkTargets: ReadonlyMap<string, string>): ResolvedTree {
   const resolve = createLinkResolver(entries, linkTargets)
   const childrenByFolder = groupBy(entries, ({ path }) => parentOf(path))

@@ -1,4 +1,4 @@
-/** What can be said about a source without contacting it. */
+/** Formats and classifies the addresses of remote sources, without using the network. */
 
 import type { RemoteSource } from '../../api/download.ts'
 import { hideCredentials } from '../../base/hide-credentials.ts'

@@ -1,4 +1,4 @@
-/** Writes an entry of the cache. It appears as a whole, so other runs and readers need no lock. */
+/** Writes cache entries atomically, so that concurrent runs and readers need no lock. */
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { RemoteSource } from '../../api/download.ts'
@@ -8,7 +8,10 @@ import { cacheEntriesFolder, cacheEntryPath } from './cache.ts'
 /** The content of each file, by its path below the entry. */
 export type EntryFiles = ReadonlyMap<string, Uint8Array | string>
 
-/** This is synchronous, so no handler of a signal runs in the middle of it. */
+/**
+ * Writes an entry to a staging folder, and renames it into place. This is synchronous, so no signal handler can
+ * interrupt it.
+ */
 export function storeCacheEntry(folder: string, source: RemoteSource, files: EntryFiles): void {
   let staging: string | undefined
   try {
@@ -29,7 +32,7 @@ export function removeFolder(path: string): void {
   } catch {}
 }
 
-/** It is in the cache, because a folder cannot be renamed to another file system. */
+/** Creates the staging folder inside the cache, because a rename cannot cross file systems. */
 function createStagingFolder(folder: string): string {
   const incomplete = join(folder, 'incomplete')
   // Downloads can come from private servers, so other users cannot read them.
@@ -37,14 +40,17 @@ function createStagingFolder(folder: string): string {
   return mkdtempSync(join(incomplete, 'entry-'))
 }
 
-function writeFiles(linkTarget: string, files: EntryFiles): void {
+function writeFiles(destination: string, files: EntryFiles): void {
   for (const [path, content] of files) {
-    mkdirSync(dirname(join(linkTarget, path)), { recursive: true })
-    writeFileSync(join(linkTarget, path), content, { flag: 'wx', mode: 0o444 })
+    mkdirSync(dirname(join(destination, path)), { recursive: true })
+    writeFileSync(join(destination, path), content, { flag: 'wx', mode: 0o444 })
   }
 }
 
-/** No system renames a folder onto one that has files, so the old entry is moved away first. */
+/**
+ * Moves a folder into place. A rename cannot overwrite a non-empty folder, so an existing entry is moved to `backup`
+ * first.
+ */
 function replaceFolder(entry: string, replacement: string, backup: string): void {
   if (tryRename(replacement, entry)) return
   const isMovedAway = tryRename(entry, backup)

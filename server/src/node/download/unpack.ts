@@ -1,4 +1,4 @@
-/** The files of a chart's archive, which comes from a server that no one has to trust. */
+/** Unpacks and validates an untrusted chart archive in memory. */
 import { gunzipSync } from 'node:zlib'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { ArchivePathError, readArchiveFiles } from '../../helm/archive.ts'

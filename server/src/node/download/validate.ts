@@ -1,4 +1,7 @@
-/** Keeps the text of a repository from becoming an option, a local path or a plugin. A validation throws the reason. */
+/**
+ * Validates untrusted addresses and versions, so that Helm, kubectl and Git cannot interpret them as options, local
+ * paths or plugins. The validators throw an error with the reason.
+ */
 import type { RemoteChart } from '../../api/download.ts'
 import { hasAmbiguousLogin } from '../../base/hide-credentials.ts'
 import { listOr } from '../../base/wording.ts'

@@ -1,6 +1,7 @@
 /**
- * Keeps the paths that a repository names inside of it: its links, and the paths in .whichrule.yaml, kustomizations and
- * charts. Otherwise a pull request could have any file of the computer printed or changed.
+ * Prevents path traversal. Symbolic links and the paths in .whichrule.yaml, kustomizations and charts must stay inside
+ * the repository (the "boundary"). Otherwise a pull request could make Whichrule print or change any file on the
+ * machine.
  */
 import { existsSync, lstatSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, sep } from 'node:path'
@@ -23,7 +24,7 @@ export class OutsideError extends Error {
  */
 export type CheckPath = (path: string, origin?: string) => OutsideError | undefined
 
-/** What the user has chosen, as absolute paths. It only matters without Git. */
+/** The absolute paths that the user chose. They define the boundary if there is no Git work tree. */
 export interface UserPaths {
   cwd?: string
   /** The files and folders on the command line, or the folders that are open in an editor. */
@@ -31,8 +32,8 @@ export interface UserPaths {
 }
 
 /**
- * The boundary is the Git work tree. Without Git, it is the current folder if that contains what the user named, and
- * otherwise the folder that was named.
+ * Creates the check that a path stays inside the boundary, which is the Git work tree. Without Git, the boundary is the
+ * current folder if that contains the user's path, and otherwise that path itself.
  */
 export function createPathCheck(tree: FileTree, { cwd, named }: UserPaths): CheckPath {
   const workTreeAround = createWorkTreeFinder()
@@ -74,7 +75,7 @@ function isLink(path: string): boolean {
   }
 }
 
-/** For a path that does not exist, it is the place where it would be created. */
+/** Resolves symbolic links. For a path that does not exist, resolves its existing ancestors. */
 export function realPathOf(tree: FileTree, path: string): string {
   try {
     return tree.realPath(path)

@@ -1,4 +1,4 @@
-/** The files of charts on disk. Most are never needed, such as pictures and READMEs, so each is read when a template asks for it. */
+/** Reads chart files lazily, because most of them, such as images and READMEs, are never needed. */
 
 import { posix, resolve } from 'node:path'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -24,13 +24,15 @@ export interface ChartReader {
   skip(uri: string, problem: unknown): SourceFile
   /** All files in a folder that the user has named, or that contains what the user has named. */
   filesIn(folder: string): SourceFile[]
-  /** The files that Helm reads, also of file:// dependencies and of the charts next to it that can replace a missing one. */
+  /** Loads a chart with its file:// dependencies, and with sibling charts that can replace a missing dependency. */
   load(folder: string): { chart: Chart; files: SourceFile[] } | undefined
   /** One file that is not a manifest, such as values. The caller has checked its path. */
   fileAt(uri: string): SourceFile
 }
 
-/** `onUnread` gets each file that is left out, or that is needed and cannot be read. */
+/**
+ * Creates a caching reader. `onUnread` is called for each file that is skipped, or that is needed and cannot be read.
+ */
 export function createChartReader(
   tree: FileTree,
   cwd: string,
@@ -67,7 +69,7 @@ export function createChartReader(
       if (problem) onUnread(uri, problem)
       return problem ? undefined : fileAt(uri)
     }
-    // The folders next to a repository are not its own, and it does not name them, so they are left out silently.
+    // Sibling folders outside of the repository are skipped without a warning, because nothing references them.
     const neighbors = once(() =>
       foldersNextTo(tree, folder, cwd)
         .filter(neighbor => !checkPath(resolve(cwd, neighbor), resolve(cwd, folder)))
@@ -94,7 +96,10 @@ function foldersNextTo(tree: FileTree, folder: string, cwd: string): string[] {
   }
 }
 
-/** Apart from Chart.yaml it has no objects, because only Helm reads it. */
+/**
+ * Creates a source file that is read on first use. Except for Chart.yaml it exposes no objects, because only Helm reads
+ * it.
+ */
 function lazyFile(uri: string, read: () => Buffer): SourceFile {
   const content = once(read)
   const isArchive = uri.endsWith('.tgz')

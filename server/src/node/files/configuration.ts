@@ -10,7 +10,7 @@ import { decodeText } from './decode.ts'
 import { describeSystemError } from './read-file.ts'
 import { DISK, type FileTree } from './tree.ts'
 
-/** The subject of a configuration: a file by its absolute path, or standard input. */
+/** The input whose configuration is looked up: an absolute path, or undefined for standard input. */
 interface Configured {
   path: string | undefined
 }
@@ -21,16 +21,16 @@ export interface ConfigFile {
   text: string
   config: Config
   problems: Problem[]
-  /** Without mistakes. Otherwise it may ignore more files than is known. */
+  /** False if the file has errors. Its `ignore` list may then be incomplete. */
   isComplete: boolean
   ignores(file: Configured): boolean
-  /** For a path that it names: absolute, or relative to its folder. */
+  /** Checks that a path in the configuration, absolute or relative to its folder, stays inside the repository. */
   checkPath(path: string): OutsideError | undefined
 }
 
 /**
- * Finds the configuration of a file: the one in its folder, or the nearest above it. Each is read once. One that cannot
- * be read is reported, and has no settings.
+ * Creates a cached lookup for the nearest .whichrule.yaml above a file. An unreadable configuration is reported, and
+ * treated as empty.
  */
 export function createConfigFinder(
   cwd: string,

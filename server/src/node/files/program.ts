@@ -5,13 +5,13 @@ import { delimiter, isAbsolute, join } from 'node:path'
 export const programFolders = (): string[] =>
   (process.env.PATH ?? '').split(delimiter).filter(folder => isAbsolute(folder))
 
-/** The path of a program. With it, Windows does not search the current folder first. */
+/** Finds a program's absolute path. Given only a name, Windows would search the current folder first. */
 export function findProgram(name: string, folders: readonly string[]): string | undefined {
   const file = process.platform === 'win32' ? `${name}.exe` : name
-  return folders.map(folder => join(folder, file)).find(isAccountOrPods)
+  return folders.map(folder => join(folder, file)).find(isExecutableFile)
 }
 
-function isAccountOrPods(path: string): boolean {
+function isExecutableFile(path: string): boolean {
   try {
     accessSync(path, constants.X_OK)
     return statSync(path).isFile()

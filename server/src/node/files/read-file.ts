@@ -7,8 +7,8 @@ export class TooLargeError extends Error {
 }
 
 /**
- * Opens a regular file for reading, and returns its descriptor. A repository can contain links to devices and pipes, which
- * never end or never begin: they throw, as everything does that cannot be opened.
+ * Opens a regular file for reading, and returns its descriptor. Throws for anything else, because a repository can link
+ * to a device or pipe that blocks or never ends.
  */
 export const openRegularFile = (path: string): number => openWithSize(path).descriptor
 

@@ -20,16 +20,15 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { describeSystemError, readRegularFile } from './read-file.ts'
 
 /**
- * Gives a file that contains `before` the content `after`, or throws and leaves it as it is. A new file takes its place by
- * one rename, so that whatever happens meanwhile, the file has its old or its new content. Mode and owner stay, and so does
- * a symbolic link to the file. Node.js cannot copy access control lists and extended attributes: the new file has those
- * that its folder gives to new files.
+ * Atomically replaces a file's content with `after`, by renaming a temporary file. Throws if the file no longer
+ * contains `before`. Mode, owner and symbolic links to the file are preserved. ACLs and extended attributes are reset
+ * to the folder's defaults, because Node.js cannot copy them.
  */
 export function replaceFile(path: string, before: Buffer, after: Buffer): void {
   const linkTarget = realpathSync(path)
   const stats = statSync(linkTarget)
   if (stats.nlink > 1) throw new Error('it has several hard links, and the others would keep the old content')
-  // A rename asks for the right to write to the folder only.
+  // A rename only needs write access to the folder, so it would overwrite a read-only file.
   accessSync(linkTarget, constants.W_OK)
   const temporary = join(dirname(linkTarget), `.whichrule-${randomBytes(8).toString('hex')}.tmp`)
   try {
@@ -45,7 +44,7 @@ export function replaceFile(path: string, before: Buffer, after: Buffer): void {
   }
 }
 
-/** Throws if anything is at this path, also a link that leads nowhere. A failure leaves no part of the file. */
+/** Creates a file. Throws if the path exists, even as a broken link. A failure leaves no partial file. */
 export function createFile(path: string, content: Buffer): void {
   const descriptor = openSync(path, 'wx')
   try {
@@ -72,7 +71,7 @@ function writeNew(path: string, content: Buffer, { mode, uid, gid }: Stats): voi
   }
 }
 
-/** Adds to an error of the system what could not be done. */
+/** Runs an action, and prefixes any error message with `failure`. */
 function attempt<T>(failure: string, action: () => T): T {
   try {
     return action()

@@ -16,7 +16,7 @@ export interface FileTree {
   realPath(path: string): string
   entries(folder: string): FolderEntry[]
   read(path: string, limit: number): Buffer
-  /** Whether its content is that of another tree, and so needs no memory of its own. */
+  /** Whether a baseline file is unchanged, and so shares its content with the current tree. */
   isShared?(path: string): boolean
   /** Gets each folder that a search for files does not enter, except .git. */
   onSkipped?(folder: string, reason: SkipReason): void
@@ -44,7 +44,7 @@ function typeAt(path: string): FileType | undefined {
   }
 }
 
-/** For a command that reads the files twice, because the baseline takes the unchanged ones from the disk. */
+/** Wraps a tree with a read cache. A diff would otherwise read each unchanged file twice, once per version. */
 export function cacheTreeReads(tree: FileTree): FileTree {
   const contents = new Map<string, Buffer>()
   // Ignored files are also read, and no other limit counts them.

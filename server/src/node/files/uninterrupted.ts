@@ -3,8 +3,8 @@ import { setImmediate } from 'node:timers/promises'
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 /**
- * Runs an action that leaves something behind when it is interrupted, such as a temporary file. A signal that ends the
- * process, such as that of Ctrl-C, does so after the action. It also aborts the action's signal, so that a long one can stop early.
+ * Defers termination signals such as Ctrl-C until an action has finished, so that it can clean up temporary files. The
+ * action's `AbortSignal` fires immediately, so that a long action can stop early.
  */
 export async function runUninterrupted<T>(action: (signal: AbortSignal) => T | Promise<T>): Promise<T> {
   const interruption = new AbortController()
@@ -13,7 +13,7 @@ export async function runUninterrupted<T>(action: (signal: AbortSignal) => T | P
   try {
     return await action(interruption.signal)
   } finally {
-    // Node.js looks for signals once in each turn of its event loop, and the first of these may come right after that.
+    // Node.js polls for signals once per event loop turn. Two turns ensure that a pending signal is delivered.
     await setImmediate()
     await setImmediate()
     for (const signal of SIGNALS) process.off(signal, interrupt)

@@ -81,7 +81,7 @@ export function listFilesBelow(tree: FileTree, top: string, checkPath: CheckPath
 export const joinChildPath = (folder: string, name: string): string =>
   (folder.endsWith(sep) ? folder : folder + sep) + name
 
-/** The path of what `listFilesBelow` has found, from its top. */
+/** Returns a path from `listFilesBelow` relative to `top`. */
 export const relativePathBelow = (top: string, path: string): string => path.slice(joinChildPath(top, '').length)
 
 /** False also if its type cannot be determined. */
@@ -93,7 +93,7 @@ export function isFileAt(tree: FileTree, path: string): boolean {
   }
 }
 
-/** Some file systems return the type only for the file itself. */
+/** Returns an entry's type. Falls back to a stat call for links, and for file systems whose listings have no types. */
 function readEntryType(tree: FileTree, entry: FolderEntry, path: string): FileType | { problem: unknown } | undefined {
   if (entry.isFile()) return 'file'
   if (entry.isDirectory()) return 'folder'

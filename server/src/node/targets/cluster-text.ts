@@ -1,4 +1,4 @@
-/** Turns what kubectl prints about a cluster into the text that the engine reads. */
+/** Converts kubectl's output for a live cluster to the virtual file that the engine reads. */
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import type { StoredCluster } from '../../workspace/source-file.ts'
 
@@ -32,7 +32,9 @@ export const parseApiResourcesTable = (table: string): ServedResource[] =>
     return { ...names, namespaced: namespaced === 'true', isBuiltIn: isBuiltInGroup(group) }
   })
 
-/** Every user can read discovery, and it is much smaller than the definitions with their schemas. */
+/**
+ * Synthesizes minimal CRDs from API discovery, which every user can read and which is much smaller than the real CRDs.
+ */
 export const definitionsFromDiscovery = (served: readonly ServedResource[]): StoredObject[] =>
   served
     .filter(({ isBuiltIn }) => !isBuiltIn)
@@ -43,7 +45,7 @@ export const definitionsFromDiscovery = (served: readonly ServedResource[]): Sto
       spec: { group, names: { plural, kind, shortNames }, scope: namespaced ? 'Namespaced' : 'Cluster' },
     }))
 
-/** They are large, no answer needs them, and the annotation is a second copy of its object. */
+/** Large fields that no answer needs, and that are dropped. */
 const UNUSED: ReadonlySet<string> = new Set(['containerStatuses', 'kubectl.kubernetes.io/last-applied-configuration'])
 
 /** One List as JSON, and the line on which each object starts. */
@@ -58,7 +60,8 @@ export function printObjectsAsList(objects: readonly StoredObject[]): {
     next += texts[i]?.split('\n').length ?? 0
     return { line, title: `${kind} ${namespace ? `${namespace}/` : ''}${name}` }
   })
-  // A stored value is never a template. In this JSON, these pairs of characters only occur in strings.
+  // Escapes template delimiters such as "{{", so that the parser does not treat stored values as templates. In this
+  // JSON, they only occur in strings.
   const items = texts.join(',\n').replace(/\{(?=[{%#])|\$(?=[{(])/g, sign => (sign === '{' ? '\\u007b' : '\\u0024'))
   return { text: `{"apiVersion": "v1", "kind": "List", "items": [\n${items}\n]}\n`, places }
 }

@@ -14,7 +14,7 @@ import {
 } from './cluster-text.ts'
 import { RenderError, runTool } from './run-tool.ts'
 
-/** The resources that answers need, after the analyzers that need them. */
+/** Pairs of analyzers and the resources that they need. */
 const RESOURCES: readonly (readonly [readonly AnalyzerId[], string])[] = [
   [
     ['network-policy', 'csi-driver'],
@@ -48,7 +48,10 @@ export interface ClusterQuestion {
   analyzers?: readonly AnalyzerId[] | undefined
   /** Nothing that the policies apply to is read, such as pods. */
   onlyPolicies?: boolean
-  /** What the user cannot list everywhere is read in the first of these that allows it, or else in that of the context. */
+  /**
+   * Fallback namespaces for resources that the user cannot list cluster-wide. The first readable one is used; the
+   * context's namespace is tried last.
+   */
   namespaces?: readonly (string | undefined)[] | undefined
 }
 
@@ -61,15 +64,20 @@ export interface ClusterObjects {
 
 type Kubectl = (...args: string[]) => Promise<string>
 
-/** `signal` ends kubectl. */
+/**
+ * Lists the objects that a query needs from a kubectl context. Forbidden resources become gaps. Throws if no analyzer
+ * is left with enough objects to answer. `signal` stops kubectl.
+ */
 export async function readCluster(
   context: string,
   question: ClusterQuestion,
   signal?: AbortSignal,
 ): Promise<ClusterObjects> {
   const kubectl: Kubectl = (...args) => runTool('kubectl', [...args, `--context=${context}`], signal)
-  // This call is alone, because it can make the user log in.
-  const apiResources = parseApiResourcesTable(await kubectl('api-resources', '--no-headers').catch(incompleteNames))
+  // This call runs before the parallel calls, because it can trigger a login.
+  const apiResources = parseApiResourcesTable(
+    await kubectl('api-resources', '--no-headers').catch(recoverPartialOutput),
+  )
   const served = apiResources.filter(
     ({ isBuiltIn, kind }) => !question.onlyPolicies || (isBuiltIn && POLICY_KINDS.test(kind)),
   )
@@ -109,13 +117,19 @@ const isEssential = ({ namespaced, isBuiltIn }: ServedResource): boolean => name
 const pluralKind = ({ kind, plural }: ServedResource): string =>
   plural.replace(/./g, (letter, i) => (kind[i]?.toLowerCase() === letter ? kind[i] : letter))
 
-/** kubectl also fails if it lacks an API that another server provides, such as metrics. These contain nothing of ours. */
-function incompleteNames(error: unknown): string {
+/**
+ * Recovers the partial output of "kubectl api-resources". It fails if an aggregated API such as metrics is down, but no
+ * answer needs those APIs.
+ */
+function recoverPartialOutput(error: unknown): string {
   if (error instanceof RenderError && error.output !== '') return error.output
   throw error
 }
 
-/** Providers add to the version, as in v1.34.1-eks-113cf36. With --emulated-version, the server acts like an older one. */
+/**
+ * Reads the cluster's minor version. Ignores provider suffixes, as in v1.34.1-eks-113cf36, and prefers the
+ * --emulated-version.
+ */
 async function readVersion(kubectl: Kubectl): Promise<string> {
   const { serverVersion: server } = parseOutput<{ serverVersion?: Record<string, string> }>(
     await kubectl('version', '--output=json'),
@@ -141,7 +155,10 @@ interface List {
   namespace?: string
 }
 
-/** One call reads everything. Only a user who cannot do that needs calls for each resource. */
+/**
+ * Lists all resources with one kubectl call. If that is forbidden, falls back to one call per resource, and then to a
+ * single namespace.
+ */
 async function readLists(
   needed: readonly ServedResource[],
   namespaces: readonly string[],
@@ -181,6 +198,7 @@ async function readLists(
 const isOf = ({ apiVersion, kind }: ServedResource, object: StoredObject): boolean =>
   object.kind === kind && object.apiVersion?.replace(/[^/]*$/, '') === apiVersion.replace(/[^/]*$/, '')
 
+/** Creates gaps for the resources that could not be listed, or only in one namespace. */
 function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] {
   const partial = lists.filter(({ namespace }) => namespace !== undefined)
   const outside = partial[0]?.namespace

@@ -5,7 +5,7 @@ import type { Release } from '../../helm/types.ts'
 import { describeSystemError } from '../files/read-file.ts'
 import { RenderError, runTool } from './run-tool.ts'
 
-/** Absolute, so that no program takes it for an option, or for a name on a server. */
+/** Makes a path absolute, so that Helm and kubectl cannot mistake it for an option or a remote name. */
 function realPath(path: string, cwd: string): string {
   try {
     return realpathSync(resolve(cwd, path))

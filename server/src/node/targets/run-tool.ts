@@ -12,7 +12,7 @@ const INSTALL = {
   git: 'https://git-scm.com/downloads',
 }
 
-/** Something could not be rendered. `details` are the program's own words, `output` is what it printed before. */
+/** An external program failed. `details` is its error output, and `output` is its partial standard output. */
 export class RenderError extends Error {
   readonly details: string
   readonly output: string
@@ -41,7 +41,7 @@ const SECONDS = 60
 /** kubectl logs each attempt before its message. */
 const LOG = /^[EIW]\d{4} .*\n/gm
 
-/** What kubectl or Helm prints. Both run without a shell, and without input to wait for. */
+/** Runs a program without a shell or standard input, and returns its standard output. */
 export async function runTool(program: Tool, args: readonly string[], signal?: AbortSignal): Promise<string> {
   const { file, PATH } = locateTool(program)
   const running = promisify(execFile)(file, args, {
@@ -75,8 +75,8 @@ export interface Isolation {
 }
 
 /**
- * The same for a program that contacts servers, and starts others such as Git. They form a process group without a terminal, so
- * all can be stopped together. Ctrl-C does not reach that group, so the caller has to abort the signal.
+ * Like `runTool`, for downloads. The program and its children run in their own process group without a terminal, so
+ * that they can be killed together. Ctrl-C does not reach that group, so the caller must abort the signal.
  */
 export async function runToolIsolated(program: Tool, args: readonly string[], isolation: Isolation): Promise<Buffer> {
   const { cwd, env, input, timeoutSeconds, signal, countBytes } = isolation

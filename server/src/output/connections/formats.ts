@@ -16,13 +16,13 @@ import { formatAllowedPorts, formatVerdictReason } from './words.ts'
 /** Makes a line less prominent in a terminal. */
 type Dim = (line: string) => string
 
-/** The place of an object that is not in a file. */
+/** Returns the location to display for an object that is not in a file. */
 type NameObject = (uri: string) => string | undefined
 
 const FORMATS = {
   text: reachText,
   markdown: formatReachMarkdown,
-  mermaid: mermaidOf,
+  mermaid: formatMermaid,
   svg: (reach: Reach) => renderReachSvg(reach),
   json: (reach: Reach) => `${JSON.stringify(reach)}\n`,
 } satisfies Record<string, (reach: Reach, dim: Dim, nameObject?: NameObject) => string>
@@ -49,10 +49,13 @@ function reachText(reach: Reach, dim: Dim, nameObject?: NameObject): string {
 
 function formatWorkload(reach: Reach, nameObject?: NameObject): string[] {
   const { groups, listsFor } = createConnectionLists(reach)
-  return groups.map(group => partOf(listsFor(group), nameObject))
+  return groups.map(group => formatConnectionLists(listsFor(group), nameObject))
 }
 
-function partOf({ members, reaches, isReachedBy }: WorkloadConnections, nameObject?: NameObject): string {
+function formatConnectionLists(
+  { members, reaches, isReachedBy }: WorkloadConnections,
+  nameObject?: NameObject,
+): string {
   const padPorts = createColumn([...reaches, ...isReachedBy].map(({ ports }) => ports))
   const row = ({ allowed, ports, titles, reason }: EndpointGroup) =>
     `    ${SIGN[allowed]} ${padPorts(ports)}  ${formatTitles(titles)}  (${reason})`
@@ -67,7 +70,7 @@ const formatTitles = (titles: readonly string[]): string =>
   listFirstTexts(titles, { most: DISPLAY_LIMITS.items, kept: DISPLAY_LIMITS.items - 1 })
 
 /** A Mermaid flowchart of allowed connections, with ports and rules on the arrows. */
-function mermaidOf(reach: Reach): string {
+function formatMermaid(reach: Reach): string {
   const { title, nodes, edges, notes } = buildReachPicture(reach)
   return [
     `%% ${oneLine(title)}`,

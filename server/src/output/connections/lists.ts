@@ -2,7 +2,7 @@ import type { Reach, ReachVerdict, ReachWorkload } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
 import { formatAllowedPorts, type ReasonPart, verdictReasonParts } from './words.ts'
 
-/** Ends with the same result for the same reason. */
+/** One row of a connection list: the peers that have the same ports for the same reason. */
 export interface EndpointGroup {
   titles: string[]
   allowed: ReachVerdict['allowed']
@@ -27,7 +27,7 @@ export function createConnectionLists(reach: Reach): {
   groups: number[][]
   listsFor(group: number[]): WorkloadConnections
 } {
-  const spaces = sizesOf(reach)
+  const namespaceSizes = sizesOf(reach)
   const wordsFor = memoize((direction: 'from' | 'to') =>
     memoize((verdict: number) => endpointGroup(reach, verdict, direction)),
   )
@@ -35,13 +35,13 @@ export function createConnectionLists(reach: Reach): {
     groups: groupsInScope(reach),
     listsFor: numbers => ({
       members: numbers.flatMap(i => reachWorkloadAt(reach, i) ?? []),
-      reaches: listed(reach, numbers, 'to', spaces, wordsFor('to')),
-      isReachedBy: listed(reach, numbers, 'from', spaces, wordsFor('from')),
+      reaches: buildRows(reach, numbers, 'to', namespaceSizes, wordsFor('to')),
+      isReachedBy: buildRows(reach, numbers, 'from', namespaceSizes, wordsFor('from')),
     }),
   }
 }
 
-/** Numbers of the ends in the scope, with equivalent ones grouped. */
+/** Returns the indexes of the in-scope ends, grouped where all policies treat them alike. */
 function groupsInScope({ ends, inScope }: Reach): number[][] {
   const groups = new Map<number, number[]>()
   for (const [i, { group }] of ends.slice(0, inScope).entries()) {
@@ -57,15 +57,18 @@ export function reachWorkloadAt({ ends }: Reach, i: number): ReachWorkload | und
   return end?.type === 'workload' ? end : undefined
 }
 
-/** Whether there can be several pods. A Pod is only one. */
-const isSeveral = (reach: Reach, i: number): boolean => reachWorkloadAt(reach, i)?.kind !== 'Pod'
+/** Checks whether an end can have several pods, which is true for everything except a bare Pod. */
+const canHaveSeveralPods = (reach: Reach, i: number): boolean => reachWorkloadAt(reach, i)?.kind !== 'Pod'
 
-/** Allowed connections come first, then those that depend on the network plugin, then the others. */
-function listed(
+/**
+ * Builds the rows for one direction of a workload group, merging peers with the same ports and reason. Allowed rows
+ * come first, then undecided rows, then denied rows.
+ */
+function buildRows(
   reach: Reach,
   members: readonly number[],
   direction: 'from' | 'to',
-  spaces: Sizes,
+  namespaceSizes: Sizes,
   wordsOf: (verdict: number) => VerdictWords,
 ): EndpointGroup[] {
   const [firstMember = 0] = members
@@ -79,7 +82,8 @@ function listed(
   })
   for (const j of reach.ends.keys()) {
     const verdict = direction === 'to' ? reach.matrix[firstMember]?.[j] : reach.matrix[j]?.[firstMember]
-    if (verdict !== undefined && (j !== firstMember || isSeveral(reach, firstMember))) listOf(verdict).ends.push(j)
+    if (verdict !== undefined && (j !== firstMember || canHaveSeveralPods(reach, firstMember)))
+      listOf(verdict).ends.push(j)
   }
   for (const { title, verdict } of reachWorkloadAt(reach, firstMember)?.outside[direction] ?? [])
     listOf(verdict).titles.push(title)
@@ -88,7 +92,7 @@ function listed(
     ports,
     reason,
     parts,
-    titles: [...titlesOf(reach, ends, members, spaces), ...titles],
+    titles: [...titlesOf(reach, ends, members, namespaceSizes), ...titles],
   })).sort((a, b) => ORDER.indexOf(a.allowed) - ORDER.indexOf(b.allowed))
 }
 
@@ -102,8 +106,11 @@ function endpointGroup(reach: Reach, number: number, direction: 'from' | 'to'): 
 
 const ORDER: readonly ReachVerdict['allowed'][] = ['all', 'some', 'depends', 'none']
 
-/** "everything in db" instead of a long list. */
-function titlesOf(reach: Reach, wanted: Iterable<number>, members: readonly number[], spaces: Sizes): string[] {
+/**
+ * Returns display names for the ends in `wanted`. A complete namespace with more than two workloads collapses to
+ * "everything in db".
+ */
+function titlesOf(reach: Reach, wanted: Iterable<number>, members: readonly number[], namespaceSizes: Sizes): string[] {
   const [firstMember = 0, ...alike] = members
   const titlesByNamespace = new Map<string, string[]>()
   const others: string[] = []
@@ -115,9 +122,9 @@ function titlesOf(reach: Reach, wanted: Iterable<number>, members: readonly numb
     if (titles.length === 0) titlesByNamespace.set(end.namespace, titles)
     titles.push(i === firstMember && alike.length === 0 ? 'its own pods' : end.title)
   }
-  const itself = isSeveral(reach, firstMember) ? undefined : reachWorkloadAt(reach, firstMember)?.namespace
+  const itself = canHaveSeveralPods(reach, firstMember) ? undefined : reachWorkloadAt(reach, firstMember)?.namespace
   const named = Array.from(titlesByNamespace, ([namespace, titles]) => {
-    const workloadCount = (spaces.get(namespace) ?? 0) - (namespace === itself ? 1 : 0)
+    const workloadCount = (namespaceSizes.get(namespace) ?? 0) - (namespace === itself ? 1 : 0)
     return titles.length === workloadCount && workloadCount > 2 && namespace !== ''
       ? [`everything in ${namespace}`]
       : titles

@@ -50,7 +50,10 @@ export const formatVerdictReason = (reach: Reach, verdict: ReachVerdict): string
     .map(({ text }) => text)
     .join('')
 
-/** The reason in parts. If the policies of `preferredSide` deny the connection, the other side is left out. */
+/**
+ * Explains a verdict as text parts that can link to rules and policies. If the policies of `preferredSide` deny the
+ * connection, the other side is omitted.
+ */
 export function verdictReasonParts(
   reach: Reach,
   verdict: ReachVerdict,
@@ -72,7 +75,7 @@ export function verdictReasonParts(
 
 const hasOtherKinds = memoizeByObject(({ policies }: Reach) => policies.some(({ kind }) => kind))
 
-/** What can change the verdict, except hostNetwork. */
+/** Lists the unknown inputs that can change the verdict, apart from hostNetwork. */
 export const listVerdictDependencies = ({ egress, ingress }: ReachVerdict): string[] => [
   ...new Set([egress, ingress].flatMap(side => side.dependsOn ?? [])),
 ]

@@ -2,7 +2,10 @@ import type { DiffEntry, DiffLocation } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { DraftLine, Line } from './lines.ts'
 
-/** One changed line, and all that it affects alike. */
+/**
+ * A section of a diff report: one changed source location, its effects (`lines`), and the subjects or workloads that
+ * share these effects (`titles`).
+ */
 export interface Block {
   /** "ServiceAccount shop/web, in shop", "shop/db" */
   titles: string[]
@@ -17,7 +20,7 @@ export interface DraftBlock extends Omit<Block, 'lines'> {
   isAboutConnections?: true
 }
 
-/** One block for each title at each cause in each target. */
+/** Groups diff entries into one block per target, source location and title. */
 export function draftDiffBlocks<Item extends { entry: DiffEntry; title: string }>(
   items: readonly Item[],
   linesOf: (items: readonly Item[]) => DraftLine[],

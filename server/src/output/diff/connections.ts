@@ -1,4 +1,6 @@
-/** Changed connections in words. Pods that are new or newly isolated get a list of what is allowed. */
+/**
+ * Formats changed connections for a diff report. New and newly isolated pods get a list of their allowed connections.
+ */
 import { formatPortRanges, invertPortRanges } from '../../analyzers/port-ranges.ts'
 import { quoteIfNeeded } from '../../analyzers/quoting.ts'
 import type { AllowedPeers, ConnectionChange, WorkloadChange } from '../../api/diff.ts'
@@ -24,7 +26,7 @@ export function draftConnectionBlocks(connections: readonly ConnectionChange[]):
 const titleOf = ({ isolation, side, from, to }: ConnectionChange): string =>
   (isolation ?? (side === 'egress' ? from : to)).name
 
-/** The entries have the same title and cause. */
+/** Builds the lines of one block. The entries must have the same title and cause. */
 function linesOf(entries: readonly ConnectionChange[]): DraftLine[] {
   const plain = entries.filter(({ isolation, isDeselected, workload }) => !isolation && !isDeselected && !workload)
   return [
@@ -43,7 +45,8 @@ function portLines(entry: ConnectionChange): DraftLine[] {
   const lines: DraftLine[] = []
   if (after.length > 0)
     lines.push({ ...draftDiffLine('+', `${peer} on ${portsInShort(after)}`, entry), counts: 'opened' })
-  // With a gap, the line starts with "may lose". The danger of the entry is about the ports that open.
+  // An uncertain line already starts with "may lose". The entry's danger is omitted, because it only applies to opened
+  // ports.
   if (before.length > 0)
     lines.push({
       ...draftDiffLine('-', dependsOn ? closed : `no longer ${closed}`, dependsOn ? { dependsOn } : {}),
@@ -89,12 +92,13 @@ function deselectionLines(entries: readonly ConnectionChange[]): DraftLine[] {
   return [{ sign: '~', text, counts: 'deselected' }]
 }
 
+/** Builds the lines for newly isolated pods: a heading, followed by the connections that are still allowed. */
 function isolationLines(entries: readonly ConnectionChange[]): DraftLine[] {
   if (entries.length === 0) return []
   const sides = sidesOf(entries)
   const allowedOn = (side: Side) => entries.flatMap(entry => (entry.side === side && entry.isolation?.allowed) || [])
   const allowingGaps = distinct(entries.flatMap(({ isolation }) => isolation?.dependsOn ?? []))
-  // The remaining gaps are about the policy itself, such as a value that switches it on.
+  // The remaining gaps concern the policy itself, such as a value that enables it.
   const conditions = distinct(entries.flatMap(({ dependsOn = [] }) => dependsOn)).filter(
     gap => !allowingGaps.includes(gap),
   )
@@ -122,7 +126,10 @@ function allowedLines(side: Side, peers: readonly AllowedPeers[]): DraftLine[] {
   })
 }
 
-/** Short names share a line. Nothing may follow an exception, because it would read as a part of it. */
+/**
+ * Packs peer names into lines. A name with an exception ends its line, because a following name would read as part of
+ * the exception.
+ */
 function packNames(peers: readonly AllowedPeers[]): string[][] {
   const lines: string[][] = []
   for (const [index, { name }] of peers.entries()) {

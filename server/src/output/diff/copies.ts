@@ -1,9 +1,9 @@
-/** Joins the blocks for the copies of one object, which overlays, components and releases give other names. */
+/** Merges the diff blocks for copies of one object that overlays, components or releases have renamed. */
 import { groupBy } from '../../base/group-by.ts'
 import { type DraftBlock, diffLocationKey, distinct, joinDiffBlocks } from './blocks.ts'
 import type { DraftLine } from './lines.ts'
 
-/** A word of a block, as it is and with placeholders for what is special about its copy. */
+/** A word of a block. In `pattern`, the copy's namespace and name are replaced by "<namespace>" and "<name>". */
 interface Word {
   text: string
   pattern: string
@@ -11,11 +11,11 @@ interface Word {
 
 interface Copy {
   block: DraftBlock
-  /** Those of all lines. */
+  /** The words of each line. */
   words: Word[][]
 }
 
-/** Blocks are only joined if nothing is lost: their lines are equal, except for the namespace and name of each copy. */
+/** Merges blocks from the same source location whose lines differ only in each copy's namespace and name. */
 export function joinCopiedBlocks(blocks: readonly DraftBlock[]): DraftBlock[] {
   const keyOf = ({ location, lines }: DraftBlock) =>
     JSON.stringify([
@@ -43,7 +43,10 @@ function withoutCommonParts(names: readonly string[]): string[] {
   return lists.map(parts => parts.join('-'))
 }
 
-/** Replaces whole parts of names. The longer value comes first, because it can contain the shorter one. */
+/**
+ * Replaces each value in `word` with its placeholder, at alphanumeric boundaries. Longer values go first, because they
+ * can contain shorter values.
+ */
 function withPlaceholders(word: string, values: Readonly<Record<string, string>>): string {
   const replacements = Object.entries(values)
     .filter(([, value]) => value !== '')

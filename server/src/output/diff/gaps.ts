@@ -1,9 +1,9 @@
-/** Says what the lines depend on, without repeating it. */
+/** Annotates diff lines with the gaps (sources that could not be read) that they depend on, without repetition. */
 import { groupBy } from '../../base/group-by.ts'
 import type { Block, DraftBlock } from './blocks.ts'
 import type { DraftLine } from './lines.ts'
 
-/** `blocks` are in the order in which they are shown. */
+/** Adds the "depends on …" notes. `blocks` must be in display order, because later notes refer to earlier ones. */
 export function addGapNotesToBlocks(blocks: readonly DraftBlock[]): Block[] {
   const referTo = createReferences(blocks.filter(({ isAboutConnections }) => isAboutConnections))
   return blocks.map(({ isAboutConnections, lines, ...block }) => ({
@@ -26,7 +26,7 @@ function gapToState(lines: readonly DraftLine[], index: number): string | undefi
   return gap === above?.dependsOn?.[0] && moreGapsOf(line) === moreGapsOf(above) ? undefined : gap
 }
 
-/** A gap that is needed again gets a number: "gap 1: the chart of …" the first time, and then "gap 1". */
+/** Returns a function that abbreviates repeated gaps: "gap 1: the chart of …" the first time, and then "gap 1". */
 function createReferences(blocks: readonly DraftBlock[]): (gap: string) => string {
   const uses = blocks.flatMap(({ lines }) => lines.flatMap((_, i) => gapToState(lines, i) ?? []))
   const usesByGap = groupBy(uses, gap => gap)

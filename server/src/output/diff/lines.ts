@@ -1,11 +1,14 @@
-/** The entries of a diff in words. */
+/** Formats diff entries as report lines. */
 import { formatPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
 import { quoteIfNeeded } from '../../analyzers/quoting.ts'
 import { formatAuditChange } from '../../analyzers/recordings.ts'
 import type { AuditChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import { listAnd } from '../../base/wording.ts'
 
-/** Opens, closes, changes in another way, depends on a gap, or is allowed for a workload that is new or newly isolated. */
+/**
+ * '+' opens access, '-' closes it, '~' is another change, '?' depends on a gap, and '=' lists an allowed connection of
+ * a new or newly isolated workload.
+ */
 export type Sign = '+' | '-' | '~' | '?' | '='
 
 export interface Line {
@@ -17,10 +20,10 @@ export interface Line {
   gap?: string
 }
 
-/** A line before it is known where its gaps are stated. */
+/** A line before `addGapNotesToBlocks` has turned its `dependsOn` into a note. */
 export interface DraftLine extends Omit<Line, 'gap'> {
   dependsOn?: readonly string[]
-  /** What a line about connections adds to in the totals. */
+  /** The counter in the totals that this connection line increments. */
   counts?: 'opened' | 'closed' | 'isolated' | 'deselected' | 'added' | 'removed'
 }
 
@@ -31,7 +34,10 @@ export interface Described {
   lines: DraftLine[]
 }
 
-/** All entries but connections, of which several can be one line. */
+/**
+ * Formats permission, audit and driver entries. Connections are formatted separately, because several entries can share
+ * a line.
+ */
 export const describeDiffEntries = ({ permissions, audit, drivers }: Diff): Described[] => [
   ...permissions.map(describePermission),
   ...audit.map(describeAudit),

@@ -1,4 +1,4 @@
-/** A diff as people read it: in blocks, each for one changed line and all that it affects alike. */
+/** Organizes a diff into report blocks (one per changed source location and effect), notes and totals. */
 import { countPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Diff, DiffEntry, DiffLocation, NotCompared, PermissionChange } from '../../api/diff.ts'
@@ -11,7 +11,10 @@ import { type DraftLine, describeDiffEntries, rankDiffLine, sortDiffLines } from
 
 export type { Block }
 
-/** Blocks with a dangerous line come first, then those that open something. Those that are not compared are last. */
+/**
+ * Builds a report's blocks in display order: dangerous changes first, then changes that open access. Changes that were
+ * not compared come last.
+ */
 export const buildDiffBlocks = (diff: Diff): Block[] => buildDiffSections([diff]).flat()
 
 /** Builds the blocks for parts of a diff that are shown one after the other. The parts share the numbers of their gaps. */
@@ -36,7 +39,10 @@ function entryBlocks(diff: Diff): DraftBlock[] {
   return Array.from(groupBy(blocks, keyOf).values(), alike => joinDiffBlocks(alike, alike[0]?.lines ?? []))
 }
 
-/** New subjects of one binding are one cause. Otherwise it is the line, because overlays can rename the object. */
+/**
+ * Returns the key for merging blocks: a binding's name, so that its new subjects share a block, and otherwise the
+ * source range, because overlays can rename the object.
+ */
 const causeOf = (location: DiffLocation | undefined) =>
   location && (location.kind.endsWith('RoleBinding') ? location.name : location.range)
 
@@ -51,11 +57,11 @@ function notComparedBlocks(items: readonly NotCompared[]): DraftBlock[] {
   }))
 }
 
-/** What follows the blocks. `baseline` is as in the option. */
+/** Lists the notes below the blocks. `baseline` is the value of `--baseline`. */
 export function listDiffNotes({ notes, assumptions, notCompared }: Diff, baseline?: string): string[] {
   const canDownload = notCompared.some(({ needsDownload }) => needsDownload)
   return [
-    // It comes first, because "them" is the last block.
+    // This note comes first, because "them" refers to the block directly above it.
     ...(canDownload ? [`Run "${formatDownloadCommand(baseline)}" to compare them.`] : []),
     ...distinct(notes),
     ...assumptions.map(assumption => `Assumes ${assumption}.`),
@@ -86,8 +92,9 @@ export const filterDiff = (diff: Diff, passes: (entry: DiffEntry) => boolean): D
 })
 
 /**
- * "+2 permissions for shop/web, 1 dangerous". A permission is one verb on one resource, and a connection is one line. Equal
- * changes of several targets count once. `optInCount` is the number of opt-in features whose entries were taken out of the diff.
+ * Formats a diff's summary line: "+2 permissions for shop/web, 1 dangerous". A permission is one verb on one resource,
+ * and a connection is one report line. Equal changes in several targets count once. `optInCount` is the number of
+ * opt-in features whose entries were removed from the diff.
  */
 export function formatDiffTotals(given: Diff, optInCount = 0): string {
   const seen = new Set<string>()

@@ -10,7 +10,10 @@ export interface VerdictOptions {
   allowNotCompared: boolean
 }
 
-/** `causes` is never empty, and contains the objects of the diff itself. */
+/**
+ * A reason for a failing status. `causes` is never empty, and its items can be compared with the diff's entries by
+ * identity.
+ */
 export type FailureReason =
   | { kind: FailOn | 'change'; causes: DiffEntry[] }
   | { kind: 'invalid' | 'not-compared'; causes: NotCompared[] }

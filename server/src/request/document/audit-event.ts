@@ -34,7 +34,7 @@ export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {
   return { ...user, ...actingAs, verb, path, ...eventObject, ...(labels && { labels }), ...outcome }
 }
 
-/** An event of the stage RequestReceived has no status yet. */
+/** Checks that the response code is neither 401 nor 403. False for stage RequestReceived, which has no code yet. */
 function hasPassed(event: JsonObject): boolean {
   const { code } = readObjectField(event, 'responseStatus')
   return typeof code === 'number' && code !== 401 && code !== 403
@@ -59,8 +59,9 @@ type EventObject = Pick<
 >
 
 /**
- * If the URL has no name or namespace, objectRef gets them from the body after the policy was evaluated: the policy saw
- * only those of the URL (LogRequestObject of k8s.io/apiserver pkg/audit/request.go).
+ * Reads the event's objectRef, preferring the name and namespace from the URL. The policy sees only the URL;
+ * kube-apiserver fills in objectRef from the body afterwards (LogRequestObject in k8s.io/apiserver
+ * pkg/audit/request.go).
  */
 function readEventObject(ref: JsonObject, verb: string, uri: string): EventObject {
   const written = {

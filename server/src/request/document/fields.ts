@@ -38,12 +38,15 @@ const API_FIELDS: ReadonlyMap<string, FieldType> = new Map([
   ['body', { what: '{name, rules} or {name, roleRef}', holds: isRequestBody }],
 ])
 
-/** A request given by its fields. They are not changed, but a missing user is the default one. */
+/**
+ * Validates a mapping of fields as a mount, a connection or an API request. An API request gets the default user if it
+ * has none, and "pods/log" is split into resource and subresource.
+ */
 export function requestOfFields(fields: JsonObject): Request | Misread {
   if ('pod' in fields && 'volume' in fields) return mountOf(fields)
   if ('from' in fields && 'to' in fields) return connectionOf(fields)
-  const odd = oddField(fields, API_FIELDS, ['verb'])
-  if (odd) return odd
+  const fieldError = findInvalidField(fields, API_FIELDS, ['verb'])
+  if (fieldError) return fieldError
   const request = fields as unknown as ApiRequest
   const [resource, subresource] = request.subresource === undefined ? (request.resource?.split('/', 2) ?? []) : []
   return {
@@ -54,16 +57,20 @@ export function requestOfFields(fields: JsonObject): Request | Misread {
 }
 
 function connectionOf(fields: JsonObject): Connection | Misread {
-  const odd = oddField(fields, CONNECTION_FIELDS, [])
-  return odd ?? ({ ...('port' in fields && { protocol: 'TCP' }), ...fields } as unknown as Connection)
+  const fieldError = findInvalidField(fields, CONNECTION_FIELDS, [])
+  return fieldError ?? ({ ...('port' in fields && { protocol: 'TCP' }), ...fields } as unknown as Connection)
 }
 
 function mountOf(fields: JsonObject): Mount | Misread {
-  const odd = oddField(fields, MOUNT_FIELDS, [])
-  return odd ?? (fields as unknown as Mount)
+  const fieldError = findInvalidField(fields, MOUNT_FIELDS, [])
+  return fieldError ?? (fields as unknown as Mount)
 }
 
-function oddField(fields: JsonObject, types: ReadonlyMap<string, FieldType>, needed: string[]): Misread | undefined {
+function findInvalidField(
+  fields: JsonObject,
+  types: ReadonlyMap<string, FieldType>,
+  needed: string[],
+): Misread | undefined {
   for (const [name, value] of Object.entries(fields)) {
     const type = types.get(name)
     if (!type) return misreadKey([name], unknownField(name, types))

@@ -15,7 +15,10 @@ import { toAuthorizationAttributes } from '../normalize.ts'
 import { readAuditEventRequest } from './audit-event.ts'
 import { type JsonObject, type Misread, readObjectField, readTextField } from './value.ts'
 
-/** The request to answer for an audit event. The audit policy always sees the one that the event records. */
+/**
+ * Returns the request to explain for an audit event. For a 403 after authorization, that is the request that the error
+ * message describes. Audit policies are still evaluated on the recorded request.
+ */
 export function requestToAnswerForEvent(event: JsonObject): ApiRequest | Misread {
   const sent = readAuditEventRequest(event)
   const status = readObjectField(event, 'responseStatus')
@@ -25,15 +28,15 @@ export function requestToAnswerForEvent(event: JsonObject): ApiRequest | Misread
   if (denied) return withSender(denied, sent)
   const [escalation] = parseEscalationErrors(message, '')
   if (escalation) return { ...sent, body: escalation.body }
-  // With the labels of the object, the webhook's decision is evaluated.
+  // If the event has the object's labels, the label webhook's decision can be evaluated.
   if (LABEL_WEBHOOK.test(message) && sent.labels) return sent
   return { ...sent, rejection: describeUnusableError(message)?.problem.message ?? NOT_UNDERSTOOD }
 }
 
-/** A webhook can write anything into its message, so no edit grants to a user that the event does not name. */
+/** A webhook controls its message, so the message is not trusted to choose which user an edit grants permissions to. */
 const ABOUT_ANOTHER_USER = 'Its message is about another user. To ask about that user, paste only the message.'
 
-/** The message has no groups, but the event has those of its user. */
+/** Combines the request from the error message with the event's groups, which the message lacks. */
 function withSender(denied: ApiRequest, sent: ApiRequest): ApiRequest {
   const authorized = toAuthorizationAttributes(sent)
   if (denied.user !== authorized.user) return { ...sent, rejection: ABOUT_ANOTHER_USER }

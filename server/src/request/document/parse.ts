@@ -19,7 +19,7 @@ const READERS: ReadonlyMap<string, DocumentReader> = new Map<string, DocumentRea
   ['admission.k8s.io AdmissionReview', readAdmissionReviewRequest],
 ])
 
-/** YAML or JSON instead of a line of words: "{", several lines, or a key at the start. */
+/** Checks whether the text looks like YAML or JSON: it starts with "{", "---", a key or a comment. */
 export const isRequestDocument = (text: string): boolean => /^\s*(?:\{|---|[\w'"-]+:(?:\s|$)|#)/.test(text)
 
 /** Reads reviews, audit events, lists of them and plain fields; each document of a stream is a request. */

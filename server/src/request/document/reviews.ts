@@ -95,7 +95,7 @@ function reviewedNamespace(request: JsonObject, resource: JsonObject, nameless: 
   return ofNamespaces && nameless ? '' : readTextField(request, 'namespace')
 }
 
-/** The stored labels for a deleted object. */
+/** Reads the new and old labels of the reviewed object. For a delete, `labels` comes from the old object. */
 function labelsOf(request: JsonObject, verb: string): Pick<ApiRequest, 'labels' | 'oldLabels'> {
   const sent = labelsOfJsonObject(request.object)
   const stored = labelsOfJsonObject(request.oldObject)

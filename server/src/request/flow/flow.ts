@@ -1,4 +1,4 @@
-/** What the text and the JSON of Hubble have in common. */
+/** The model of a Hubble flow, shared by the text and JSON parsers. */
 import type { Connection, ConnectionRequest, End, Entity } from '../../api/request.ts'
 import { formatConnection, parseConnectionEnd, parseProtocolAndPort } from '../connection.ts'
 import type { Rejected } from '../problem.ts'
@@ -24,7 +24,10 @@ export interface FlowEnd {
   podLabels?: Record<string, string> | undefined
 }
 
-/** Policies are not asked about replies. A reply is dropped if its connection was forgotten, and not because it is denied. */
+/**
+ * Checks whether a policy denied the flow. Replies do not count: policies are stateful, so a dropped reply means that
+ * the connection is no longer tracked.
+ */
 export const isDeniedFlow = ({ isDroppedByPolicy, isReply }: Flow): boolean => isDroppedByPolicy && !isReply
 
 /** The connection that a packet belongs to. */
@@ -61,8 +64,11 @@ const GENERATED = '[bcdfghjklmnpqrstvwxz2456789]'
 /** A Deployment adds a hash to the names of its pods, and a CronJob the time. The rest is the name of the workload. */
 const REVISION_SUFFIX = new RegExp(`-(?:${GENERATED}{8,10}|\\d{8,11})-${GENERATED}{5}$`)
 
-/** A DaemonSet or Job adds only this. It stays in a request, because a name such as "apache-httpd" also looks like it. */
+/**
+ * The suffix of a DaemonSet's or Job's pods. It is ignored only for deduplication, because real names such as
+ * "apache-httpd" also match.
+ */
 const RANDOM_SUFFIXES = new RegExp(`-${GENERATED}{5}(?= )`, 'g')
 
-/** It is the same for all flows between two workloads on one port. */
+/** Returns a deduplication key that is equal for all flows between two workloads on one port. */
 export const flowKey = (connection: Connection): string => formatConnection(connection).replace(RANDOM_SUFFIXES, '-*')

@@ -9,10 +9,10 @@ import {
 } from '../document/value.ts'
 import type { Flow, FlowEnd } from './flow.ts'
 
-/** Nothing allows the packet, or a rule denies it. Old versions only have the numbers. */
+/** The drop reasons for default deny and for an explicit deny rule. Old versions report only the numeric codes. */
 const POLICY_REASONS: readonly unknown[] = ['POLICY_DENIED', 'POLICY_DENY', 133, 181]
 
-/** undefined if the value is not a flow. Old versions have no "flow" around the fields. */
+/** Reads a flow, or returns undefined if the value is not one. Old versions do not wrap the fields in "flow". */
 export function readJsonFlow(value: JsonObject): Flow | undefined {
   const flow = isRequestMapping(value.flow) ? value.flow : value
   if (!('verdict' in flow && 'source' in flow && 'destination' in flow)) return undefined
@@ -43,7 +43,10 @@ function readFlowEnd(flow: JsonObject, header: JsonObject, side: Side): FlowEnd 
   }
 }
 
-/** Hubble only knows the workloads of the pods on the node that saw the packet. */
+/**
+ * Returns NAMESPACE/KIND/NAME, with NAMESPACE/POD as a fallback. Hubble reports workloads only for pods on the node
+ * that saw the packet.
+ */
 function podNameOf(endpoint: JsonObject): string | undefined {
   const namespace = readTextField(endpoint, 'namespace')
   const [workload]: unknown[] = Array.isArray(endpoint.workloads) ? endpoint.workloads : []
@@ -63,7 +66,9 @@ function addressNameOf(flow: JsonObject, side: Side): string {
 /** Cilium adds labels for the namespace, the account and the cluster, which the pod itself does not have. */
 const ADDED_LABEL = /^io\.(?:cilium\.k8s|kubernetes\.pod)\./
 
-/** undefined if the flow has no labels, so that those in the files are used. */
+/**
+ * Extracts the pod's own labels. Returns undefined if there are none, so that the labels from the manifests are used.
+ */
 function podLabelsIn(labels: readonly string[]): Record<string, string> | undefined {
   const pairs = withPrefix('k8s:', labels)
     .map(label => label.split('='))

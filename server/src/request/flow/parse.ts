@@ -12,7 +12,7 @@ export function readHubbleFlows(text: string): Flow[] {
   return objects.length > 0 ? objects.flatMap(object => readJsonFlow(object) ?? []) : readTextFlows(text)
 }
 
-/** A prefix is skipped, such as the name of a file that grep prints. */
+/** Parses a JSON object, skipping any prefix such as the file name that grep prints. */
 function parseObject(text: string): JsonObject | undefined {
   if (!text.includes('"') || !text.trimEnd().endsWith('}')) return undefined
   try {
@@ -23,7 +23,10 @@ function parseObject(text: string): JsonObject | undefined {
   }
 }
 
-/** The connections of the flows, each once. If a policy has dropped some, only these count. undefined if there is no flow. */
+/**
+ * Converts Hubble flows to deduplicated connections. If a policy denied any flow, only denied flows are returned.
+ * Returns undefined if the text has no flows.
+ */
 export function parseFlows(text: string): ParsedRequest | undefined {
   const flows = readHubbleFlows(text)
   const results = (flows.some(isDeniedFlow) ? flows.filter(isDeniedFlow) : flows).map(connectionOfFlow)

@@ -1,6 +1,7 @@
 /**
- * The lines of `hubble observe`: "TIME: END (IDENTITY) ARROW END (IDENTITY) TYPE VERDICT (SUMMARY)" (hubble/pkg/printer of
- * Cilium). People leave out any part but the ends, and an input box removes line breaks, so each arrow is a flow.
+ * Parses the output of `hubble observe`: "TIME: END (IDENTITY) ARROW END (IDENTITY) TYPE VERDICT (SUMMARY)" (Cilium's
+ * hubble/pkg/printer). Pasted text may lack anything but the endpoints, and an input box strips line breaks, so flows
+ * are located by their arrows.
  */
 import type { Flow, FlowEnd } from './flow.ts'
 
@@ -9,7 +10,7 @@ const IDENTITY = /^\((ID:\d+|[a-z][a-z0-9-]*)\)$/
 const VERDICT = /\b(?:DROPPED|DENIED|FORWARDED|ALLOWED|AUDITED|REDIRECTED|TRACED|TRANSLATED)\b/
 const POLICY_DROP = /\bPolicy denied\b|\bPOLICY_DEN|\bDENIED\b/
 const PROTOCOL = /\((TCP|UDP|SCTP|ICMP|DNS)/
-/** The answer to the first packet is a reply, also if the arrow does not say so. */
+/** A SYN-ACK is a reply, regardless of the arrow's direction. */
 const SECOND_PACKET = 'TCP Flags: SYN, ACK'
 /** Old versions add the usual name of a port, as in "80(http)". */
 const PORT = /:(\d{1,5})(?:\([\w-]+\))?$/
@@ -24,7 +25,10 @@ export function readTextFlows(text: string): Flow[] {
   })
 }
 
-/** undefined if the arrow is that of a typed connection, or of any other text. */
+/**
+ * Parses the words around one arrow. Returns undefined unless they look like Hubble output, so that a typed query such
+ * as "web -> db:5432" is not mistaken for a flow.
+ */
 function readFlow(before: readonly string[], arrow: string, after: readonly string[]): Flow | undefined {
   const [leftName, leftIdentity] = before.slice(IDENTITY.test(before.at(-1) ?? '') ? -2 : -1)
   const [rightName, ...rest] = after
@@ -42,7 +46,10 @@ function readFlow(before: readonly string[], arrow: string, after: readonly stri
   return { source, destination, protocol: protocolIn(details), isReply, isDroppedByPolicy }
 }
 
-/** An IPv6 address only has a port if it is in brackets. Of several DNS names for an address, the first one is taken. */
+/**
+ * Parses an endpoint and its identity. An IPv6 address has a port only if it is in brackets. If several DNS names are
+ * listed, the first is used.
+ */
 function readFlowEnd(text: string, nextWord = ''): FlowEnd {
   const isBareIpv6 = !text.startsWith('[') && text.indexOf(':') !== text.lastIndexOf(':')
   const port = isBareIpv6 ? null : PORT.exec(text)

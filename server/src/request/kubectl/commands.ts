@@ -22,27 +22,29 @@ import type { RequestBody } from '../../api/request.ts'
  */
 export type RequestSteps = string
 
-/** By plural and group; several are separated by a space, and "" is for all others. */
+/**
+ * Steps that can vary by resource type. A key is a space-separated list of "plural.group" names, and "" is the default.
+ */
 export type StepsByType = RequestSteps | Readonly<Record<string, RequestSteps>>
 
 export interface KubectlCommand {
-  /** For each object, or once if the line selects objects or has none. */
+  /** The steps, run once per named object, or once in total if the command selects objects or has none. */
   sends: StepsByType
-  /** What follows if a `get .` that it needs ends with 404; by default, NAMESPACE_CHECK. */
+  /** The steps that follow if a required `get .` returns 404. Defaults to NAMESPACE_CHECK. */
   afterNotFound?: RequestSteps
   /** What the arguments are, if not TYPE NAME or TYPE/NAME. */
   names?: 'files' | 'new object' | 'nothing'
-  /** The type of names without a type. */
+  /** The default resource type for bare names. */
   of?: string
   /** Only the first argument names an object (1), or all but the last (-1). */
   named?: 1 | -1
   /** Whether a line without names selects objects: always, or only with a selector or --all. */
   selects?: 'always' | 'by flag'
-  /** What it does to a role or binding, if no file or flag describes the result. */
+  /** How the command changes a role or binding, if no file or flag describes the result. */
   change?: RequestBody['change']
   /** What is sent instead if a flag is set ("--watch") or has a value ("--wait=false"); the first match counts. */
   instead?: Readonly<Record<string, StepsByType>>
-  /** What each of these flags adds. */
+  /** Additional steps for each flag that is set. */
   also?: Readonly<Record<string, StepsByType>>
 }
 
@@ -96,7 +98,7 @@ const listOf = (types: string, where = ''): RequestSteps =>
     .map(type => `list ${type}${where}`)
     .join(', ')
 
-/** kubectl finds a pod of a workload or Service. */
+/** Defines a command for a pod's subresource. Given a workload or Service, kubectl first lists its pods to pick one. */
 const toPod = (subresource: string, between = ''): KubectlCommand => ({
   of: 'pods',
   named: 1,
@@ -110,7 +112,7 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
   get: { sends: 'read .', selects: 'always', also: { '--watch': 'watch .', '--watch-only': 'watch .' } },
   describe: {
     selects: 'always',
-    // It then looks for names with this prefix.
+    // If the object is not found, describe searches for names with this prefix.
     afterNotFound: `${NAMESPACE_CHECK}, list .*`,
     sends: {
       'secrets limitranges resourcequotas networkpolicies.networking.k8s.io': DESCRIBE,

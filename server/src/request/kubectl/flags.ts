@@ -41,7 +41,7 @@ const COMMON = parseFlagTable(`
   --keep-init-containers, --replace, --remove-extra-permissions, --remove-extra-subjects, --concurrency N
 `)
 
-/** These commands have their own --user. */
+/** For commands in which --user is a binding's subject instead of the kubeconfig user. */
 const SUBJECT = parseFlagTable('--user --subject NAME')
 
 const OWN: Readonly<Record<string, FlagTable>> = {

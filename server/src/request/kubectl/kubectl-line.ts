@@ -18,8 +18,9 @@ import { type LineObject, parseKubectlObjects, type RequestFiles } from './objec
 import { type CommandLine, requestsAfterNotFound, requestsOfSteps, type SentRequest, WRITES } from './steps.ts'
 
 /**
- * The requests that a kubectl command sends, without discovery, or the one that "kubectl auth can-i" asks about. `words`
- * start after "kubectl". The sender is --user, or else the default user. `current` is the namespace without -n.
+ * Returns the API requests that a kubectl command sends, excluding discovery. For "kubectl auth can-i", returns the
+ * request that it asks about. `words` start after "kubectl". The sender is --user, or the default user. `current` is
+ * the namespace to use if -n is absent.
  */
 export function parseKubectlLine(
   line: string,
@@ -59,7 +60,7 @@ export function parseKubectlLine(
       })),
     }
   }
-  const sent = rawRequest(name, sending, end) ?? send(name, sending, end, files)
+  const sent = rawRequest(name, sending, end) ?? listCommandRequests(name, sending, end, files)
   if ('problem' in sent) return sent
   const sentRequests = sent.map(sentRequest => ({
     ...sentRequest,
@@ -74,7 +75,7 @@ export function parseKubectlLine(
 
 const ACCESS_REVIEW = 'create selfsubjectaccessreviews.authorization.k8s.io'
 
-/** kubectl does not get pipes and redirections. */
+/** Returns the words before the first shell operator, such as a pipe or a redirection. */
 function untilPipe(words: readonly Word[]): Word[] {
   const at = words.findIndex(({ text, quoted }) => !quoted && /^(?:\d?[<>]|[|&;])/.test(text))
   return at < 0 ? [...words] : words.slice(0, at)
@@ -90,10 +91,13 @@ function findCommand(words: readonly Word[], end: number): { name: string; count
   if (NAMES.has(two)) return { name: ALIASES[two] ?? two, count: 2 }
   if (NAMES.has(first.text)) return { name: first.text, count: 1 }
   const subcommands = [...NAMES].filter(name => name.startsWith(`${first.text} `))
-  const odd = subcommands.length > 0 && second ? second : first
-  const guess = findNearestWord(odd === second ? two : first.text, NAMES) ?? subcommands[0]
+  const unknownWord = subcommands.length > 0 && second ? second : first
+  const guess = findNearestWord(unknownWord === second ? two : first.text, NAMES) ?? subcommands[0]
   const hint = guess === undefined ? 'Example: kubectl get pods.' : `Did you mean "kubectl ${guess}"?`
-  return requestProblem(odd.offset, `"kubectl ${odd === second ? two : first.text}" is not supported. ${hint}`)
+  return requestProblem(
+    unknownWord.offset,
+    `"kubectl ${unknownWord === second ? two : first.text}" is not supported. ${hint}`,
+  )
 }
 
 const RAW_METHODS: Readonly<Record<string, string>> = { get: 'GET', create: 'POST', replace: 'PUT', delete: 'DELETE' }
@@ -111,7 +115,16 @@ function rawRequest(command: string, { args, user }: CommandLine, end: number): 
   )
 }
 
-function send(name: string, line: CommandLine, end: number, files: RequestFiles | undefined): SentRequest[] | Rejected {
+/**
+ * Resolves a command's objects and expands its steps in `COMMANDS` into requests for each object. With
+ * --dry-run=client, it stops before the first write.
+ */
+function listCommandRequests(
+  name: string,
+  line: CommandLine,
+  end: number,
+  files: RequestFiles | undefined,
+): SentRequest[] | Rejected {
   const nothing = `kubectl ${name} sends no requests`
   const command = COMMANDS[name]
   if (!command) return requestProblem(end, `${nothing}: ${SILENT[name]}.`)
@@ -128,7 +141,7 @@ function send(name: string, line: CommandLine, end: number, files: RequestFiles 
   const steps = stepsOf(command, line.args)
   const isDry = isGiven(line.args, '--dry-run=client')
   const sent = objects.flatMap(object => {
-    const about = object && selected(object, line.args)
+    const about = object && applyFieldSelectorName(object, line.args)
     const requests = steps.flatMap(byType => requestsOfSteps(stepsFor(byType, about), about, line))
     const write = isDry ? requests.findIndex(({ request }) => WRITES.has(request.verb)) : -1
     const requestsWithBodies = (write < 0 ? requests : requests.slice(0, write)).map(sentRequest => ({
@@ -150,7 +163,10 @@ function stepsOf({ sends, instead = {}, also = {} }: KubectlCommand, args: Argum
   return [given(instead)[0] ?? sends, ...given(also)]
 }
 
-/** Whether "--watch" is set, or "--wait" has the value of "--wait=false". */
+/**
+ * Evaluates a flag condition from `COMMANDS`: "--watch" requires the flag to be enabled, and "--wait=false" requires
+ * that exact value.
+ */
 function isGiven(args: Arguments, flag: string): boolean {
   const [name = '', value] = flag.split('=')
   return value === undefined ? isBooleanFlagOn(args, name) : flagValue(args, name) === value
@@ -163,13 +179,15 @@ function stepsFor(steps: StepsByType, object: LineObject | undefined): string {
 }
 
 /** For a list, kube-apiserver uses `--field-selector metadata.name=x` as the name. */
-function selected(object: LineObject, args: Arguments): LineObject {
+function applyFieldSelectorName(object: LineObject, args: Arguments): LineObject {
   const terms = object.many ? parseFieldSelector(flagValue(args, '--field-selector') ?? '') : undefined
   const name = terms?.find(({ field, operator }) => field === 'metadata.name' && operator === '=')?.value
   return name === undefined ? object : { ...object, name }
 }
 
-/** --as: authorization evaluates this user, the audit policy the sender. */
+/**
+ * Applies --as and --as-group. Authorization evaluates the impersonated user, while the audit policy sees the sender.
+ */
 function impersonating(request: ApiRequest, line: CommandLine): ApiRequest {
   const { args, version } = line
   const name = flagValue(args, '--as')
@@ -186,7 +204,10 @@ function impersonating(request: ApiRequest, line: CommandLine): ApiRequest {
   }
 }
 
-/** A request is only optional if it is optional each time. */
+/**
+ * Deduplicates requests and finds the index of the main request. A request stays optional only if all of its
+ * occurrences are optional.
+ */
 function withoutRepetition(sent: readonly SentRequest[]): { requests: ApiRequest[]; main?: number } {
   const keyOf = (request: ApiRequest) => JSON.stringify({ ...request, isOptional: undefined })
   const requests = new Map<string, ApiRequest>()

@@ -4,7 +4,7 @@ import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../flags.ts'
 import type { ObjectError } from '../object-error.ts'
 import { type Rejected, requestProblem } from '../problem.ts'
-import { type FindResource, type NamedTarget, resolveResourceName, resourceOfKind } from '../resource-words.ts'
+import { type FindResource, type ResolvedResource, resolveResourceName, resourceOfKind } from '../resource-words.ts'
 import type { MeantUser } from '../user.ts'
 import type { Word } from '../words.ts'
 import type { KubectlCommand } from './commands.ts'
@@ -20,7 +20,7 @@ export interface FileObject {
   body?: RequestBody | undefined
 }
 
-/** What a request can refer to in files. */
+/** The lookups that the request parser uses to resolve names against the user's files. */
 export interface RequestFiles {
   /** The objects in a file or folder, by its path as written; undefined if it is unknown. */
   objectsAt(path: string): readonly FileObject[] | undefined
@@ -28,19 +28,19 @@ export interface RequestFiles {
   objectsOfKind?(kind: string): readonly FileObject[]
   /** The workloads, for errors that do not name their pod. */
   pods?(namespace: string | undefined): readonly FilePod[]
-  /** For errors that name neither end of their connection. */
+  /** Returns the Services and policy verdicts needed to infer the endpoints of a connection error. */
   network?(namespace: string | undefined): FileNetwork
   /** Finds the places in the files that an error about a rejected object is about. */
   findCauses?(error: ObjectError, kubernetesVersion: string | undefined): readonly ErrorCause[]
   resource: FindResource
-  /** That of kubectl's context, if the objects are those of a running cluster. */
+  /** The namespace of the kubectl context, for a live cluster. */
   namespace?: string | undefined
-  /** Resolves the short name of a service account. `namespace` is that of the request. */
+  /** Resolves a service account's short name. `namespace` is the request's namespace. */
   user(name: string, namespace: string | undefined): MeantUser
 }
 
 export interface FilePod {
-  /** undefined: the one that the files are applied to. */
+  /** Undefined if the namespace is only determined when the files are applied. */
   namespace: string | undefined
   name: string
   isNamed(podName: string): boolean
@@ -67,13 +67,13 @@ export interface FileService extends Pick<FilePod, 'namespace' | 'name'> {
 
 export interface FileNetwork {
   services: readonly FileService[]
-  /** Further workloads can be in what was not read, such as remote charts. */
+  /** Whether some sources, such as remote charts, could not be read and may contain more workloads. */
   hasGaps: boolean
   isDenied(connection: Connection): boolean
 }
 
 /** An object that a line names, or all or selected objects of a type. */
-export interface LineObject extends NamedTarget {
+export interface LineObject extends ResolvedResource {
   /** "" if it is unknown: one of several, or in a file. */
   name: string
   /** The line has a type but no name. */
@@ -85,10 +85,17 @@ export interface LineObject extends NamedTarget {
   body?: RequestBody | undefined
 }
 
-const singleObject = (namedTarget: NamedTarget, name: string): LineObject => ({ ...namedTarget, name, many: false })
-const manyOf = (namedTarget: NamedTarget): LineObject => ({ ...namedTarget, name: '', many: true })
+const singleObject = (namedTarget: ResolvedResource, name: string): LineObject => ({
+  ...namedTarget,
+  name,
+  many: false,
+})
+const manyOf = (namedTarget: ResolvedResource): LineObject => ({ ...namedTarget, name: '', many: true })
 
-/** The objects of a line with the command `words`; `end` is the end of the line. */
+/**
+ * Resolves the objects that a kubectl command operates on, from -f, -k or its positional arguments. `words` is the
+ * command's name, and `end` is the offset for errors about missing arguments.
+ */
 export function parseKubectlObjects(
   words: string,
   command: KubectlCommand,
@@ -97,24 +104,26 @@ export function parseKubectlObjects(
   known?: RequestFiles,
 ): LineObject[] | Rejected {
   const files = args.flags.get('--filename')
-  // What kustomize builds from a folder differs from the folder's objects.
+  // The folder's files are not looked up for -k, because kustomize's output differs from them.
   const built = args.flags.get('--kustomize')
   const { names, of, named } = command
-  if (files && names !== 'nothing') return ofFiles(args.positional, files, known)
+  if (files && names !== 'nothing') return resolveFileObjects(args.positional, files, known)
   if (built && names !== 'nothing')
-    return ofFiles(args.positional, built, known && { ...known, objectsAt: () => undefined })
+    return resolveFileObjects(args.positional, built, known && { ...known, objectsAt: () => undefined })
   if (names === 'files') return requestProblem(end, `kubectl ${words} needs a file: -f FILE.`)
-  if (names === 'new object') return created(args.positional, end, known?.resource)
-  if (words === 'cp') return copied(args.positional, end)
+  if (names === 'new object') return parseCreatedType(args.positional, end, known?.resource)
+  if (words === 'cp') return parseCopyPod(args.positional, end)
   const objects = args.positional.slice(0, named).filter(word => named === 1 || !isChange(word))
-  return of === undefined ? typed(objects, end, words, known?.resource) : readObjectNames(objects, of, known?.resource)
+  return of === undefined
+    ? parseTypeAndNames(objects, end, words, known?.resource)
+    : readObjectNames(objects, of, known?.resource)
 }
 
 /** "app=web", "app-" (removes a label), "key=value:NoSchedule": the changes of label, annotate, taint and set. */
 const isChange = ({ text }: Word): boolean => /=|-$|:(?:PreferNoSchedule|NoSchedule|NoExecute)$/.test(text)
 
-/** "TYPE/NAME …", "TYPE[,TYPE] [NAME …]", "all". */
-function typed(
+/** Parses the standard argument forms: "TYPE/NAME …", "TYPE[,TYPE] [NAME …]" and "all". */
+function parseTypeAndNames(
   words: readonly Word[],
   end: number,
   command: string,
@@ -122,7 +131,7 @@ function typed(
 ): LineObject[] | Rejected {
   const [first, ...more] = words
   if (!first) return requestProblem(end, `A resource is missing. Example: kubectl ${command} pods.`)
-  if (first.text.includes('/')) return slashed(words, find)
+  if (first.text.includes('/')) return parseQualifiedNames(words, find)
   const types = first.text.split(',').flatMap(type => (type === 'all' ? ALL : [type]))
   const namedTargets = types.filter(type => type !== '').map(type => resolveResourceName(type, find))
   if (namedTargets.length * more.length > INPUT_LIMITS.commandObjects) return requestProblem(first.offset, TOO_MANY)
@@ -139,7 +148,7 @@ const ALL = [
   ...['statefulsets.apps', 'horizontalpodautoscalers.autoscaling', 'cronjobs.batch', 'jobs.batch'],
 ]
 
-function slashed(words: readonly Word[], find: FindResource | undefined): LineObject[] | Rejected {
+function parseQualifiedNames(words: readonly Word[], find: FindResource | undefined): LineObject[] | Rejected {
   const plain = words.find(({ text }) => !text.includes('/'))
   if (plain)
     return requestProblem(plain.offset, `"${plain.text}" has no type, but other names do. Use TYPE/NAME for each.`)
@@ -152,23 +161,29 @@ export function parseKubectlObject(text: string, find?: FindResource): LineObjec
   return singleObject(resolveResourceName(text.slice(0, slash), find), text.slice(slash + 1))
 }
 
-/** All names without a type have the same one; others are TYPE/NAME. */
+/** Parses TYPE/NAME arguments and bare names, which default to `type`. */
 function readObjectNames(words: readonly Word[], type: string, find: FindResource | undefined): LineObject[] {
   const usual = resolveResourceName(type)
   if (words.length === 0) return [manyOf(usual)]
   return words.map(({ text }) => (text.includes('/') ? parseKubectlObject(text, find) : singleObject(usual, text)))
 }
 
-/** The name of a new object is in the request's body, not in its URL. */
-function created(words: readonly Word[], end: number, find: FindResource | undefined): LineObject[] | Rejected {
+/**
+ * Parses the type in "kubectl create TYPE". The name is left empty, because it is sent in the body and not in the URL.
+ */
+function parseCreatedType(
+  words: readonly Word[],
+  end: number,
+  find: FindResource | undefined,
+): LineObject[] | Rejected {
   const [type] = words
   return type
     ? [singleObject(resolveResourceName(type.text, find), '')]
     : requestProblem(end, 'A type is missing. Example: kubectl create namespace shop.')
 }
 
-/** "[NAMESPACE/]POD:PATH" on either side. */
-function copied(words: readonly Word[], end: number): LineObject[] | Rejected {
+/** Finds the pod in the arguments of kubectl cp: "[NAMESPACE/]POD:PATH" as the source or the destination. */
+function parseCopyPod(words: readonly Word[], end: number): LineObject[] | Rejected {
   const remote = words.map(({ text }) => /^(?:([^/:]+)\/)?([^/:]+):/.exec(text)).find(match => match !== null)
   if (!remote)
     return requestProblem(
@@ -180,16 +195,16 @@ function copied(words: readonly Word[], end: number): LineObject[] | Rejected {
 }
 
 /**
- * The object of an unknown file is written next to it (TYPE/NAME), or the file's name contains the type
- * ("web-deployment.yaml").
+ * Resolves the objects for -f. Explicit TYPE/NAME arguments take precedence over the files' content. For an unknown
+ * file, the type is guessed from its name ("web-deployment.yaml").
  */
-function ofFiles(
+function resolveFileObjects(
   beside: readonly Word[],
   files: readonly Word[],
   known: RequestFiles | undefined,
 ): LineObject[] | Rejected {
   const names = beside.filter(word => !isChange(word))
-  if (names.length > 0) return slashed(names, known?.resource)
+  if (names.length > 0) return parseQualifiedNames(names, known?.resource)
   const objects: LineObject[] = []
   for (const file of files) {
     const fileObjects = known?.objectsAt(file.text)

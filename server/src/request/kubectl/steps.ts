@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../../api/request.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import { type Arguments, flagValue } from '../flags.ts'
-import { type NamedTarget, resolveResourceName } from '../resource-words.ts'
+import { type ResolvedResource, resolveResourceName } from '../resource-words.ts'
 import type { User } from '../user.ts'
 import { type KubectlCommand, NAMESPACE_CHECK, type RequestSteps } from './commands.ts'
 import { type LineObject, parseKubectlObject } from './objects.ts'
@@ -18,12 +18,15 @@ export interface CommandLine {
 
 export interface SentRequest {
   request: ApiRequest
-  /** Whether the command is for this request. */
+  /** Whether this request is the command's purpose, as opposed to a supporting lookup. */
   isMain: boolean
   isAfterNotFound?: boolean
 }
 
-/** The requests of `steps`, in their order; `about` is undefined for a command without objects. */
+/**
+ * Expands the `RequestSteps` notation into requests, in order. `about` is the object that the command operates on, if
+ * any.
+ */
 export function requestsOfSteps(steps: RequestSteps, about: LineObject | undefined, line: CommandLine): SentRequest[] {
   const sent: SentRequest[] = []
   for (const step of steps.split(', ')) {
@@ -42,7 +45,7 @@ export function requestsOfSteps(steps: RequestSteps, about: LineObject | undefin
   return sent
 }
 
-/** What the command also sends if it gets the object and does not find it. */
+/** Returns the extra requests that kubectl sends if getting the object returns 404. */
 export function requestsAfterNotFound(
   { afterNotFound = NAMESPACE_CHECK }: KubectlCommand,
   sent: readonly SentRequest[],
@@ -59,21 +62,25 @@ export function requestsAfterNotFound(
 
 const STEP = /^([*?!]*)(.*?)(?: \((?:(before|since) 1\.(\d+)|if (.*))\))?$/
 
+/**
+ * Builds the request for one step, or returns undefined if the step does not apply. `isSent` is false for "!" steps,
+ * which are only authorized.
+ */
 function requestOf(
   step: string[],
   about: LineObject | undefined,
   line: CommandLine,
   isSent: boolean,
 ): ApiRequest | undefined {
-  const [word = '', what = '', ...how] = step
+  const [word = '', what = '', ...modifiers] = step
   const usual = verbFor(word, about)
   if (usual === undefined) return undefined
-  const place = requestNamespace(how, about, line)
+  const place = requestNamespace(modifiers, about, line)
   if (what === '..' && (place === '' || place === 'default')) return undefined
   const requestTarget =
     what === '..'
       ? { ...parseKubectlObject(`namespaces/${place}`), subresource: '' }
-      : commandTarget(what, how, about, line)
+      : commandTarget(what, modifiers, about, line)
   const { apiGroup, resource, subresource, labels } = requestTarget
   const webSocketSince = WEB_SOCKET_SINCE.get(subresource)
   const verb = usual === 'get' && webSocketSince && line.version < webSocketSince ? 'create' : usual
@@ -82,7 +89,7 @@ function requestOf(
   const namespace = namespaceFor(requestTarget, verb, name, place)
   return {
     ...{ ...line.user, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name },
-    ...(how.includes('-A') && verb !== 'list' && { hasUnknownNamespace: true }),
+    ...(modifiers.includes('-A') && verb !== 'list' && { hasUnknownNamespace: true }),
     // Server-side apply has the name in its URL, so the check for "create" sees it.
     ...(verb === 'create' && subresource === '' && name !== '' && { isNameAuthorized: true }),
     ...(labels && WRITES.has(verb) && { labels }),
@@ -106,11 +113,12 @@ function verbFor(word: string, about: LineObject | undefined): string | undefine
   return word !== 'find' ? word : about?.many ? 'list' : undefined
 }
 
-type CommandTarget = Pick<LineObject, 'name' | 'labels'> & NamedTarget & { subresource: string }
+type CommandTarget = Pick<LineObject, 'name' | 'labels'> & ResolvedResource & { subresource: string }
 
+/** Resolves the resource part of a step, such as ".", "./scale", "pods" or "--from", to a resource and a name. */
 function commandTarget(
   what: string,
-  how: readonly string[],
+  modifiers: readonly string[],
   about: LineObject | undefined,
   { args }: CommandLine,
 ): CommandTarget {
@@ -120,21 +128,30 @@ function commandTarget(
   if (plural === '.' && about) {
     return { ...about, subresource: subresource || (flagValue(args, '--subresource') ?? '') }
   }
-  const flag = how.find(word => word.startsWith('--'))
-  const isNamed = flag !== undefined || how.includes('.')
+  const flag = modifiers.find(word => word.startsWith('--'))
+  const isNamed = flag !== undefined || modifiers.includes('.')
   const name = (flag && flagValue(args, flag)) ?? (isNamed ? about?.name : '')
   return { ...resolveResourceName(plural), subresource, name: name ?? '' }
 }
 
-/** The namespace for namespaced targets. */
-function requestNamespace(how: readonly string[], about: LineObject | undefined, { namespace }: CommandLine): string {
-  if (how.includes('-A')) return ''
-  if (how.includes('in')) return how.at(-1) ?? ''
-  return about && !how.includes('-n') ? namespaceFor(about, 'get', about.name, about.namespace ?? namespace) : namespace
+/** Resolves the namespace that a step uses if its resource is namespaced. */
+function requestNamespace(
+  modifiers: readonly string[],
+  about: LineObject | undefined,
+  { namespace }: CommandLine,
+): string {
+  if (modifiers.includes('-A')) return ''
+  if (modifiers.includes('in')) return modifiers.at(-1) ?? ''
+  return about && !modifiers.includes('-n')
+    ? namespaceFor(about, 'get', about.name, about.namespace ?? namespace)
+    : namespace
 }
 
-/** The namespace of a request for one Namespace is its own name, but a list or watch of it has none. */
-function namespaceFor(namedTarget: NamedTarget, verb: string, name: string, namespace: string): string {
+/**
+ * Returns the request's namespace attribute: "" for cluster-scoped resources, and the object's own name for a
+ * Namespace, except in a list or watch.
+ */
+function namespaceFor(namedTarget: ResolvedResource, verb: string, name: string, namespace: string): string {
   if (namedTarget.apiGroup === '' && namedTarget.resource === 'namespaces')
     return verb === 'list' || verb === 'watch' ? '' : name
   return namedTarget.namespaced ? namespace : ''

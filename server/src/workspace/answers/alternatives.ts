@@ -1,4 +1,4 @@
-/** Names the targets in which the clusters of a question differ. */
+/** Describes how the alternative clusters of a query differ, by naming the targets that only some of them contain. */
 
 import type { Participant } from '../../analyzers/reads.ts'
 import { isNamedParticipant } from '../../analyzers/reads.ts'
@@ -16,7 +16,10 @@ import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
 
 const objectsByDocument = memoizeByObject(({ sources }: ChosenCluster) => groupBy(sources.keys(), ({ outer }) => outer))
 
-/** The objects in a cluster that these ones are made from. Overlays can build several from the same text. */
+/**
+ * Maps evaluated objects, which can be copies with a namespace filled in, back to the cluster's original objects. Names
+ * are compared because overlays can build several objects from one document.
+ */
 export const findOriginObjects = (objects: readonly KubernetesObject[], cluster: ChosenCluster): KubernetesObject[] =>
   objects.flatMap(object =>
     (objectsByDocument(cluster).get(object.outer) ?? []).filter(built => {
@@ -29,11 +32,14 @@ export const findOriginObjects = (objects: readonly KubernetesObject[], cluster:
     }),
   )
 
-/** The paths of the targets or optional parts that have these objects. */
+/** Returns the paths of the targets or optional parts that contain these objects. */
 export const findSourcePaths = (objects: readonly KubernetesObject[], cluster: ChosenCluster): string[] =>
   findOriginObjects(objects, cluster).flatMap(origin => cluster.sources.get(origin) ?? [])
 
-/** Names what is applied in one cluster and not in the other, if possible the source of an object that decides. */
+/**
+ * Returns the condition that distinguishes `cluster` from `otherCluster`, such as "overlays/prod is applied". It names
+ * a differing release name first, then the source of a deciding object, then any source that only one cluster has.
+ */
 export function describeDifference(
   snapshot: Snapshot,
   cluster: ChosenCluster,
@@ -60,11 +66,14 @@ export function describeDifference(
 export interface NamedValue<T> {
   value: T
   isDefinite: boolean
-  /** Empty for the targets that lack what decides in the others. */
+  /** The targets that produce this value. Empty if the value results from the absence of the other values' targets. */
   names: string[]
 }
 
-/** The different values, each with the targets that lead to it. */
+/**
+ * Lists the distinct results of the clusters, each with the names of the targets that produce it. Returns an empty list
+ * if the clusters agree, or if the names would be ambiguous.
+ */
 export function groupValuesByTarget<T>(
   snapshot: Snapshot,
   asked: readonly ChosenCluster[],
@@ -80,22 +89,29 @@ export function groupValuesByTarget<T>(
   for (const [i, { value, conditions }] of byCluster.entries()) {
     const cluster = asked[i] as ChosenCluster
     const distinctive = cluster.targets.filter(target => occurrences.get(target)?.length !== asked.length)
-    const telling = findTellingTargets(distinctive, findSourcePaths(decidingObjects(value), cluster), participants)
+    const identifying = findIdentifyingTargets(
+      distinctive,
+      findSourcePaths(decidingObjects(value), cluster),
+      participants,
+    )
     const isDefinite = conditions.length === 0
     const same = values.find(known => known.isDefinite === isDefinite && isSame(known.value, value))
-    const names = [...new Set([...(same?.names ?? []), ...telling.map(({ path }) => snapshot.nameOf(path))])]
+    const names = [...new Set([...(same?.names ?? []), ...identifying.map(({ path }) => snapshot.nameOf(path))])]
     if (same) same.names = names
     else values.push({ value, isDefinite, names })
   }
-  // With independent choices, one target can be a part of different results. Names would then mislead.
+  // If alternatives combine independently, one target can contribute to several results, so its name would mislead.
   const allNames = values.flatMap(({ names }) => names)
   const isClear =
     new Set(allNames).size === allNames.length && values.filter(({ names }) => names.length === 0).length < 2
   return isClear ? values.sort(byFirstName) : []
 }
 
-/** Of the targets that not every cluster has, those that contain what decides or what is asked about. */
-function findTellingTargets(
+/**
+ * Picks the targets that identify a cluster to the user: targets that contain a deciding object or a participant.
+ * `distinctive` lists the cluster's targets that are not shared by all clusters.
+ */
+function findIdentifyingTargets(
   distinctive: readonly Target[],
   decidingPaths: readonly string[],
   participants: readonly Participant[],
@@ -107,6 +123,6 @@ function findTellingTargets(
   return distinctive.filter(target => decidingPaths.includes(target.path) || withParticipant.includes(target))
 }
 
-/** Those without a name come last. */
+/** Sorts values by their first target name. Values without a name come last. */
 const byFirstName = ({ names: [a] }: NamedValue<unknown>, { names: [b] }: NamedValue<unknown>): number =>
   b === undefined || (a !== undefined && a < b) ? -1 : 1

@@ -1,6 +1,6 @@
 /**
- * Answers a question about a snapshot. It is asked in each chosen cluster, and there in each namespace that the files can
- * be applied to. Gaps and rejected objects are added to the result.
+ * Evaluates a query against a snapshot: in each selected cluster, and for each namespace that the files can be applied
+ * to. Gaps (sources that could not be read) and rejected objects are added to the result.
  */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
@@ -25,27 +25,27 @@ import type { ComparedAnswer, Condition } from './compare.ts'
 import { createQueryContext, type QueryContext, type SnapshotQuery } from './context.ts'
 import { findGapConditions } from './gaps.ts'
 import { describeCutSearches, describeLeftOut, describeRejectedBuilds, describeToggles, type Outcome } from './notes.ts'
-import { describeTargets, notesOnUnread } from './provenance.ts'
+import { describeTargets, describeUnreadToolFiles } from './provenance.ts'
 import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
 
 export interface SnapshotAnswer<T> extends ComparedAnswer<T> {
-  /** The conditions that remain in the cluster whose value this is. */
+  /** The conditions within the shown cluster, without the condition that distinguishes it from other clusters. */
   shownConditions: readonly Condition[]
-  /** The different values of targets that are alternatives; empty if they agree, or names cannot tell them apart. */
+  /** Lists the results by alternative target. Empty if the alternatives agree, or if their names would be ambiguous. */
   byName(): NamedValue<T>[]
   provenance(): Task<AnswerProvenance>
-  /** Nothing in the files is about the question, so the value is not a verdict. */
+  /** True if no target is relevant to the query, so the value is not a verdict. */
   hasNoTarget: boolean
-  /** All gaps of the clusters that can have a kind which the answer reads. */
+  /** All gaps in the evaluated clusters that can contain one of the analyzer's policy kinds. */
   gaps: readonly Gap[]
-  /** An object that kube-apiserver rejects, and the answer if it did not. */
+  /** An object that kube-apiserver rejects, and the result if it were accepted. */
   rejected?: { object: KubernetesObject; value: T; isSame?: boolean } | undefined
 }
 
 /**
- * Answers a question from all files. It chooses the clusters that the question is about, asks each, and adds what makes
- * the answer uncertain: alternatives that disagree, conditions of templates, and gaps. The provenance is only computed on
- * request, because it needs further evaluations.
+ * Answers a query from all files. Selects the relevant clusters, evaluates each, and adds the sources of uncertainty:
+ * alternatives that disagree, template conditions, and gaps. The provenance is computed lazily, because it needs
+ * further evaluations.
  */
 export function* askSnapshot<T>(
   given: Snapshot,
@@ -62,7 +62,7 @@ export function* askSnapshot<T>(
     conditions: [...ofCluster.conditions, ...(gapsByCluster[i] ?? [])],
   }))
   const byName = once(() => groupValuesByTarget(snapshot, asked, { ...answer, byCluster: answersWithGaps }, query))
-  // One gap is enough to make the answer "depends". That of the cluster which is shown is preferred.
+  // One gap is enough to make the answer "depends". Prefer a gap of the shown cluster.
   const namedGaps = [gapsByCluster[answer.shownIndex] ?? [], ...gapsByCluster].flat().slice(0, 1)
   const ofTemplates = yield* findTemplateConditions(context, asked, answer)
   const allGaps = asked.flatMap(({ targets }) => targets.flatMap(target => target.gaps))
@@ -86,15 +86,16 @@ export function* askSnapshot<T>(
   }
 }
 
-/** Chooses the clusters that a query is about, and binds it to a function that asks them. */
+/** Runs target selection for a query, and creates the context for evaluating it. */
 export function* prepareQuery<T>(snapshot: Snapshot, query: SnapshotQuery<T>, options: ExplainOptions) {
   const selection = yield* selectTargets(snapshot, { ...query, analyzer: query.analyzer.id }, options)
   return { selection, context: createQueryContext(snapshot, query, options) }
 }
 
 /**
- * Picks the clusters to ask. If the request has happened, these are the alternatives that agree with what was observed.
- * If none does, they are the clusters that agree once something that was left out is applied.
+ * Picks the clusters to evaluate. For an observed request, such as a pasted 403, keeps only the clusters that agree
+ * with the observation. If none agrees, falls back to clusters in which an omitted target explains the denial, and then
+ * to all selected clusters.
  */
 export function* selectClusters<T>(
   { query, ask }: QueryContext<T>,
@@ -112,7 +113,10 @@ export function* selectClusters<T>(
   return fallbacks.length > 0 ? fallbacks : selection.clusters
 }
 
-/** No target is about the question. An answer to a request names the unread files in its reason, and a list in its notes. */
+/**
+ * Builds the provenance for a query that no target is relevant to. Unread files get a note only for a list, because the
+ * answer to a request already names them in its reason.
+ */
 function describeAbsence<T>(
   { snapshot, query }: QueryContext<T>,
   { targets }: ChosenCluster,
@@ -123,7 +127,7 @@ function describeAbsence<T>(
   )
   const disabled = formatShortList([...new Set(parts.map(snapshot.nameOf))], unquoted)
   const notes = [
-    ...(query.request ? [] : notesOnUnread(snapshot)),
+    ...(query.request ? [] : describeUnreadToolFiles(snapshot)),
     ...(parts.length > 0 ? [`Only what is disabled has it: ${disabled}`] : []),
   ]
   return { ...emptyProvenance(), notes, ...(gaps.some(canBeDownloaded) && { needsDownload: true }) }
@@ -135,7 +139,10 @@ interface OutcomeWithGaps<T> extends Outcome<T> {
   byName(): NamedValue<T>[]
 }
 
-/** The lines that accompany a verdict: the targets that were asked, the assumptions, and what would change the answer. */
+/**
+ * Builds the lines that accompany a verdict: the evaluated targets, the assumptions, and notes on changes that would
+ * alter the answer.
+ */
 function* describeProvenance<T>(
   context: QueryContext<T>,
   outcome: OutcomeWithGaps<T>,
@@ -150,7 +157,7 @@ function* describeProvenance<T>(
   }))
   const { targets, ...described } = yield* describeTargets(snapshot, clusters, query.participants)
   const names = [...new Set([...targets, ...byName().flatMap(value => value.names)])].sort()
-  // An answer to a request names the condition of a gap, so the cause is a note. A list names the cause itself.
+  // The answer to a request shows only a gap's condition, so add the cause as a note. A list already shows the cause.
   const causes = query.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
   const isDenied = query.connectionOf?.(answer.value)?.allowed === false && !query.isObserved
   const toggleNotes = yield* describeToggles(context, outcome)
@@ -173,7 +180,10 @@ function* describeProvenance<T>(
   }
 }
 
-/** Asks again as if kube-apiserver accepted every policy, to tell whether a rejected one would have mattered. */
+/**
+ * Finds a rejected policy that is worth mentioning, by evaluating the query again as if kube-apiserver accepted every
+ * policy.
+ */
 function* findRejected<T>(
   { query, admittedIn, ask }: QueryContext<T>,
   asked: readonly ChosenCluster[],
@@ -184,7 +194,8 @@ function* findRejected<T>(
   if (!first) return undefined
   const { value } = yield* ask(asked, cluster => admittedIn(cluster).asIfAccepted)
   if (query.isSame(value, answer.value)) {
-    // What makes it invalid can also be why it would not allow the request.
+    // The result is the same, but the mistake that makes a policy invalid can also be why it does not allow the
+    // request.
     const { allowed, byPolicies = [] } = query.connectionOf?.(value) ?? {}
     const denying = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
     const isolates = (policy: KubernetesObject) => denying.some(decision => isNameOf(decision.policy, policy))
@@ -204,7 +215,7 @@ function isNameOf(policy: string, object: KubernetesObject): boolean {
   return policy === name || policy.endsWith(`${namespace}/${name}`)
 }
 
-/** Whether the answer depends on the conditions of a template that is not rendered. */
+/** Returns a condition if the answer depends on the conditional branches of an unrendered template, such as Jinja. */
 function* findTemplateConditions<T>(
   context: QueryContext<T>,
   asked: readonly ChosenCluster[],
@@ -213,10 +224,11 @@ function* findTemplateConditions<T>(
   const { snapshot, query, admittedIn, ask } = context
   const restOf = (cluster: ChosenCluster) => withoutConditions(admittedIn(cluster).accepted, snapshot)
   const rests = asked.flatMap(cluster => restOf(cluster) ?? [])
-  // The answer about a mount has its own words for a template.
+  // Answers about volume mounts report templates themselves.
   if (rests.length === 0 || query.analyzer.id === 'csi-driver') return []
   const { value } = yield* ask(asked, cluster => restOf(cluster)?.cluster ?? admittedIn(cluster).accepted)
-  // One condition can add a policy that isolates a pod, and another one the rule that allows the connection.
+  // Comparing all branches with no branches is not enough: one branch can isolate a pod while another allows the
+  // connection.
   const isMixed = ({ branches, changed }: (typeof rests)[number]) =>
     branches > 1 && query.decidingObjects(answer.value).some(({ outer }) => changed.has(outer))
   const canDiffer = query.analyzer.id === 'network-policy' && rests.some(isMixed)

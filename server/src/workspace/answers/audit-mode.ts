@@ -1,4 +1,4 @@
-/** Cilium's audit mode, in which it logs what its policies deny, and drops nothing. */
+/** Detects Cilium's audit mode, in which denied traffic is logged instead of dropped. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
@@ -9,10 +9,10 @@ import { isEntryPoint } from '../target.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import { createRepetitionTest } from '../target-selection/conflicts.ts'
 
-/** The value of Cilium's chart, or the key of the ConfigMap cilium-config, outside of a comment. */
+/** Matches the setting in Cilium's chart values or in the cilium-config ConfigMap, unless it is commented out. */
 const AUDIT_MODE = /^[^#\n]{0,200}?\b(?:policyAuditMode|policy-audit-mode)["']?: *["']?true\b/m
 
-/** Counted from 1. */
+/** Returns the 1-based number of the line that enables audit mode. */
 const findAuditModeLine = memoizeByObject((file: SourceFile): number | undefined => {
   const text = file.text()
   const match = text.includes('AuditMode') || text.includes('-audit-mode') ? AUDIT_MODE.exec(text) : null
@@ -20,8 +20,8 @@ const findAuditModeLine = memoizeByObject((file: SourceFile): number | undefined
 })
 
 /**
- * The note for a denied connection, if the files of its cluster switch the audit mode on. The setting can be in any form of
- * values, also for a chart that is not at hand, so this searches their text.
+ * Returns a note for a denied connection if a file of its cluster enables audit mode. This is a text search, because
+ * chart values come in many forms and the chart itself may be unavailable.
  */
 export function* describeAuditMode(snapshot: Snapshot, { targets }: ChosenCluster): Task<string[]> {
   const { files } = snapshot.project()

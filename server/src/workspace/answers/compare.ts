@@ -1,4 +1,4 @@
-/** Compares the answers of clusters, and of the namespaces that their files can be applied to. If they differ, the answer is "depends". */
+/** Compares a query's results across alternative clusters and namespaces. If they differ, the answer is "depends". */
 
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
@@ -6,49 +6,50 @@ import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Cluster } from '../cluster.ts'
 
-/** Something that the files do not decide, and that an answer depends on. */
+/** A fact that an answer depends on, but that the files do not determine. */
 export interface Condition {
-  /** "whether overlays/prod is applied" */
+  /** The text after "depends on": "whether overlays/prod is applied". */
   reason: string
-  /** The case in which the answer is right: "overlays/prod is applied". A gap has none. */
+  /** The case in which the answer is correct: "overlays/prod is applied". Absent for a gap. */
   holdsIf?: string
-  /** Why it is not known, if `holdsIf` does not say so. */
+  /** Explains why the fact is unknown, if that is not clear from `holdsIf`. */
   note?: string
-  /** A download can close one of the gaps that it is about. */
+  /** True if a download can resolve one of the gaps that cause this condition. */
   needsDownload?: boolean
-  /** The gaps that it is about, if it is about nothing else. */
+  /** The gaps that cause this condition. Only set if it has no other cause. */
   gaps?: readonly Gap[]
 }
 
-/** How to ask one cluster, and how to compare the values. */
+/** Defines how to evaluate a query in one cluster, and how to compare the results. */
 export interface ClusterQuery<T> {
   ask(cluster: Cluster): Task<T>
   isSame(a: T, b: T): boolean
-  /** How much an answer tells: one for which a policy decides weighs more than a default. */
+  /** Ranks how informative a result is. A result decided by a policy ranks higher than a default. */
   weightOf(value: T): number
   decidingObjects(value: T): readonly KubernetesObject[]
 }
 
 export interface Answer<T> {
   value: T
-  /** None if the value is definite. */
+  /** Empty if the value is definite. */
   conditions: readonly Condition[]
   /** All values that were compared. */
   values: readonly T[]
 }
 
 export interface ComparedAnswer<T> extends Answer<T> {
-  /** The answer of each cluster, in their order. */
+  /** One answer per cluster, in the order of the clusters. */
   byCluster: readonly Answer<T>[]
-  /** The index of the cluster whose value this is. */
+  /** The index of the cluster that `value` comes from. */
   shownIndex: number
-  /** Each other answer once, with the conditions that lead to it. */
+  /** The other distinct answers, each with the conditions under which it applies. */
   alternatives: readonly Answer<T>[]
 }
 
 /**
- * Asks a cluster with its files applied to each namespace. The most likely one comes first, and the last one is what is
- * left if nothing is assumed. The value is the first that differs from that of the last one.
+ * Evaluates a query once per namespace that the cluster's files may be applied to. `namespaces` starts with the most
+ * likely namespace and ends with the fallback. If a result differs from the fallback's, returns the first such result
+ * with its namespace as a condition.
  */
 export function* askInNamespaces<T>(
   cluster: Cluster,
@@ -59,7 +60,7 @@ export function* askInNamespaces<T>(
   const last = values.at(-1) as T
   const index = values.findIndex(value => value !== last && !query.isSame(value, last))
   if (index < 0) {
-    // The verdicts agree, so the value for which a policy decides has the better reason.
+    // The verdicts agree. Prefer a result decided by a policy, because its reason is more useful.
     const decided = values.length > 1 ? values.find(value => query.decidingObjects(value).length > 0) : undefined
     return { value: decided ?? (values[0] as T), conditions: [], values }
   }
@@ -68,8 +69,8 @@ export function* askInNamespaces<T>(
 }
 
 /**
- * Picks the answer to show from those of at least one cluster. No cluster is more likely than another, so it is the one
- * that tells most. `describeCluster` says what leads to one cluster, and not to another one.
+ * Merges the answers of one or more clusters, and picks the answer to show. All clusters are equally likely, so the
+ * most informative answer wins. `describeCluster` returns the condition that distinguishes two clusters.
  */
 export function compareClusters<T>(
   answers: readonly Answer<T>[],

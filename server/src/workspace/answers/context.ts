@@ -1,4 +1,4 @@
-/** What the steps of one answer have in common. */
+/** The query and the state shared by all steps that compute an answer. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { Participant } from '../../analyzers/reads.ts'
@@ -18,18 +18,23 @@ import { findTargetNamespaces } from './target-namespaces.ts'
 export interface SnapshotQuery<T> extends ClusterQuery<T> {
   analyzer: Analyzer
   participants: readonly Participant[]
-  /** Those that the question names, the most likely one for the files first. */
+  /** The namespaces in the query, ordered by how likely the files are applied to them. */
   namespaces: readonly string[]
-  /** Further objects cannot change this answer, as for a request that is granted. */
+  /** Checks whether additional objects cannot change this result, as for a request that RBAC allows. */
   isFinal?(value: T): boolean
-  /** Absent for a list. With `connectionOf`, it tells which gaps can change the answer. */
+  /** Absent for a list. Together with `connectionOf`, it determines which gaps can change the answer. */
   request?: Request
   connectionOf?(value: T): ConnectionOutcome | undefined
-  /** The policies and roles that would have to allow a denied request. Values that add a rule to them are tried. */
+  /**
+   * Returns the policies and roles that would have to allow a denied request. Chart values that add a rule to them are
+   * tried.
+   */
   denyingObjects?(value: T): readonly KubernetesObject[]
-  /** A value in one word: "denied". Without it, what is disabled or left out is not tried. */
+  /** Formats a result as one word: "denied". If absent, disabled resources and omitted targets are not tried. */
   wordFor?(value: T): string
-  /** For a request that has happened: whether a value agrees with that. Of alternatives, only those that do are asked. */
+  /**
+   * Checks whether a result agrees with an observed request, such as a pasted 403. Used to filter alternative clusters.
+   */
   isObserved?: ((value: T) => boolean) | undefined
 }
 
@@ -38,13 +43,16 @@ export interface QueryContext<T> {
   query: SnapshotQuery<T>
   admittedIn(cluster: ChosenCluster): AdmittedPolicies
   namespacesFor(cluster: ChosenCluster): string[]
-  /** Default: each cluster has the objects that kube-apiserver accepts. */
+  /**
+   * Evaluates the query in each cluster and compares the results. `read` defaults to the objects that kube-apiserver
+   * accepts.
+   */
   ask(clusters: readonly ChosenCluster[], read?: (cluster: ChosenCluster) => Cluster): Task<ComparedAnswer<T>>
 }
 
 /**
- * Binds a query to a function that asks it in a list of alternative clusters. Only policies that kube-apiserver accepts
- * count, and objects without a namespace are tried in each namespace that can matter.
+ * Creates the context for evaluating a query in alternative clusters. Only policies that kube-apiserver accepts count,
+ * and objects without a namespace are tried in each candidate namespace.
  */
 export function createQueryContext<T>(
   snapshot: Snapshot,

@@ -1,4 +1,4 @@
-/** What a build could not follow, as far as it can change an answer. */
+/** Turns gaps (sources that could not be read) and unknown changes to objects into conditions of an answer. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
@@ -23,13 +23,14 @@ const listChangedObjects = memoizeByObject(({ sources }: ChosenCluster) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
 )
 
-/** The objects with changes that only kustomize knows, as far as they can matter to the answers of an analyzer. */
+/** Finds the objects that are relevant to the query and have changes that the build could not compute (`changedBy`). */
 function findUncertainObjects(
   cluster: ChosenCluster,
   { analyzer, participants, request }: QueryWithOutcome,
 ): KubernetesObject[] {
   if (listChangedObjects(cluster).length === 0) return []
-  // The pods of a Service can have any name. If a workload has that of the Service, they are taken to be its pods.
+  // A Service's pods can have any name. If a workload has the same name as the Service, assume that it provides the
+  // pods.
   const services = participants.flatMap(({ type, name }) => {
     const named =
       type === 'pods' ? [...cluster.sources.keys()].filter(object => readObjectName(object).name === name) : []
@@ -59,7 +60,7 @@ interface GapQuery<T>
   connectionOf?(value: T): ConnectionOutcome | undefined
 }
 
-/** For each cluster, what is unknown and can change its answer. */
+/** Returns, for each cluster, the conditions for the gaps and unknown changes that can affect its answer. */
 export function findGapConditions<T>(
   { clusters, isComplete }: Pick<TargetSelection, 'clusters' | 'isComplete'>,
   answer: ComparedAnswer<T>,
@@ -72,7 +73,7 @@ export function findGapConditions<T>(
     const participantsInCluster = participants.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
     const query = { analyzer: analyzer.id, participants: participantsInCluster, request, connection }
     const uncertain = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, request))
-    // Further objects cannot change a final answer, but a change of the objects that decide it can.
+    // Additional objects cannot change a final answer, but an unknown change to a deciding object can.
     if (isFinal?.(value)) return describeGap(uncertain.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
     return describeUnknowns(
       cluster,
@@ -83,8 +84,9 @@ export function findGapConditions<T>(
 }
 
 /**
- * Leaves out the policies that a chart prints without some of its values, unless they decide. The gap for these values can
- * have any policy in their namespace, so it has been asked for them. Otherwise a download would make an answer less certain.
+ * Removes the non-deciding policies that are only uncertain because some of their chart's values are unknown. The gap
+ * for those values can contain any policy in that namespace, so it already covers them. Without this filter,
+ * downloading a chart would make an answer less certain.
  */
 function withoutCoveredPolicies(
   uncertain: readonly KubernetesObject[],
@@ -104,7 +106,7 @@ function withoutCoveredPolicies(
   return uncertain.filter(object => !isCovered(object))
 }
 
-/** One condition for the uncertain objects of a cluster and its gaps together. */
+/** Summarizes a cluster's uncertain objects and relevant gaps in at most one condition. */
 function describeUnknowns(
   { targets }: ChosenCluster,
   uncertain: readonly KubernetesObject[],
@@ -133,11 +135,13 @@ function summarizeGaps(gaps: readonly Gap[]): string | undefined {
   return `${first} and ${further.length === 1 ? further[0] : formatMore(further.length, 'source')}`
 }
 
-/** Whatever is changed in a Role or a RoleBinding, it only applies in a namespace. */
+/**
+ * Returns false for a Role or RoleBinding if the request has no namespace, because no change can make them apply to it.
+ */
 const canApplyTo = ({ kind }: KubernetesObject, request: Request | undefined): boolean =>
   !(request && 'verb' in request && !request.namespace && (kind === 'Role' || kind === 'RoleBinding'))
 
-/** An unknown change of one of the objects, or else the other reason. */
+/** Returns a condition for the first object with an unknown change. Falls back to `otherReason`. */
 function describeGap(objects: readonly KubernetesObject[], otherReason: string | undefined): Condition[] {
   const changed = objects.find(({ changedBy }) => changedBy !== undefined)
   const reason = changed

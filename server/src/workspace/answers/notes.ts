@@ -1,4 +1,7 @@
-/** The lines that say what would change a verdict: "With networkPolicy.enabled=true: denied", "With k8s/security too: denied". */
+/**
+ * Builds the notes on changes that would alter a verdict: "With networkPolicy.enabled=true: denied", "With k8s/security
+ * too: denied".
+ */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import { titleOfTarget } from '../../api/answer-notes.ts'
@@ -25,7 +28,7 @@ import type { QueryContext } from './context.ts'
 import { findGapConditions } from './gaps.ts'
 import { findDisabledParts, findDisabledRules, type Toggle } from './toggles.ts'
 
-/** An answer, and where it comes from. */
+/** An answer, with the target selection and the clusters that produced it. */
 export interface Outcome<T> {
   selection: TargetSelection
   asked: readonly ChosenCluster[]
@@ -35,14 +38,14 @@ export interface Outcome<T> {
 
 export type ToggleNote = { text: string } & Partial<Pick<Toggle, 'values'>>
 
-/** What is disabled, and would change the answer. */
+/** Returns a note for each disabled file, template or rule that would change the verdict if it were enabled. */
 export function* describeToggles<T>(
   { snapshot, query, ask }: QueryContext<T>,
   { shown, answer }: Outcome<T>,
 ): Task<ToggleNote[]> {
   const { wordFor, analyzer, participants } = query
   if (!wordFor || answer.conditions.length > 0 || query.isFinal?.(answer.value)) return []
-  // An end that nothing has leaves the answer open, and the values may only have switched it off.
+  // If no target has one end of the connection, chart values may have disabled its workload. Try workloads as well.
   const lacksEnd = participants.some(
     end => end.type === 'pods' && end.name && !shown.targets.some(target => hasParticipant(target, end)),
   )
@@ -54,7 +57,7 @@ export function* describeToggles<T>(
     const isOther = !query.isSame(value, answer.value) && wordFor(value) !== 'depends'
     return isOther ? [{ text: `With ${title}: ${wordFor(value)}`, ...(values && { values }) }] : []
   }
-  // A further rule can only allow more.
+  // An additional rule can only allow more, so disabled rules only matter after a denial.
   const denying = wordFor(answer.value) === 'denied' ? (query.denyingObjects?.(answer.value) ?? []) : []
   const ofRules = yield* findDisabledRules(snapshot, shown, denying)
   const alone = (yield* mapTask(
@@ -65,7 +68,7 @@ export function* describeToggles<T>(
   return untried > 0 ? [...notes, { text: `Not tried: ${untried} more of the files that are disabled` }] : notes
 }
 
-/** Names the kustomizations that kustomize rejects, as far as they build into the namespaces of the query. */
+/** Returns a note for each kustomization that kustomize rejects and that can affect the query's namespaces. */
 export function describeRejectedBuilds<T>({ snapshot, query }: QueryContext<T>, { shown }: Outcome<T>): string[] {
   const namespaces = query.namespaces.length > 0 ? query.namespaces : [ANYWHERE]
   const notes = shown.targets
@@ -78,7 +81,7 @@ export function describeRejectedBuilds<T>({ snapshot, query }: QueryContext<T>, 
   return [...new Set(notes)]
 }
 
-/** Says so if the search for the values that switch a missing participant on has used up its budget. */
+/** Returns a note for each chart in which the search for values that enable a missing participant ran out of budget. */
 export function* describeCutSearches<T>(
   { snapshot, query: { participants } }: QueryContext<T>,
   { targets }: ChosenCluster,
@@ -93,7 +96,7 @@ export function* describeCutSearches<T>(
   return cut.map(({ chart }) => formatCutSearch(chart))
 }
 
-/** The notes on the targets that were not asked, and on those that were asked although no entry point applies them. */
+/** Returns the notes about omitted targets, and about evaluated targets that no entry point deploys. */
 export function* describeLeftOut<T>(
   context: QueryContext<T>,
   outcome: Outcome<T>,
@@ -103,7 +106,7 @@ export function* describeLeftOut<T>(
   const unreached = describeUnreached(context, outcome)
   if (selection.isEmpty || (query.request && !query.wordFor)) return { notes: unreached, notShown: [] }
   const isSelection = selection.selected.length > 0
-  // Whoever selects a target knows that it has alternatives.
+  // A user who selects a target explicitly needs no note about its copies.
   const leftOut = selection.leftOut(shown).filter(({ isCopy }) => !(isSelection && isCopy))
   if (query.request)
     return { notes: [...(yield* describeOtherVerdicts(context, outcome, leftOut)), ...unreached], notShown: [] }
@@ -113,7 +116,10 @@ export function* describeLeftOut<T>(
   return { notes: [note, ...unreached], notShown: [...new Set(notShown.map(({ path }) => snapshot.nameOf(path)))] }
 }
 
-/** "With install.yaml instead: denied" for a copy, and "With k8s/security too: denied" for anything else. */
+/**
+ * Evaluates the query with each omitted target, and returns a note if the verdict changes: "With install.yaml instead:
+ * denied" for a copy, and "With k8s/security too: denied" otherwise.
+ */
 function* describeOtherVerdicts<T>(
   context: QueryContext<T>,
   outcome: Outcome<T>,
@@ -125,14 +131,15 @@ function* describeOtherVerdicts<T>(
   const trials = yield* mapTask(tried, function* ({ target, isCopy, group }) {
     return { targets: [target], isCopy, cluster: joinGroup(snapshot, yield* group()) }
   })
-  // After a denial, another cluster can have taken the place of the chosen ones.
+  // After an observed denial, a fallback cluster may have replaced the selected clusters. Report their verdicts as
+  // well.
   const replaced = selection.clusters.includes(shown) ? [] : selection.clusters
   const replacedTrials = replaced.flatMap(cluster => {
     const targets = cluster.targets.filter(target => !shown.targets.includes(target))
     return targets.length > 0 ? { targets, isCopy: true, cluster } : []
   })
   const alone = yield* describeTrials(context, outcome, [...replacedTrials, ...trials])
-  // A role and its binding can lie in two folders.
+  // A role and its binding can be in different folders, so also try all additions together.
   const additions = tried.flatMap(({ target, isCopy }) => (isCopy || isEntryPoint(target) ? [] : target))
   const together = () => {
     const cluster = joinGroup(snapshot, [...shown.targets, ...additions])
@@ -143,14 +150,14 @@ function* describeOtherVerdicts<T>(
   return untried > 0 ? [...notes, `Not tried: ${untried} more of the targets that were left out`] : notes
 }
 
-/** A cluster with targets that were left out. */
+/** A hypothetical cluster that includes the omitted `targets`. */
 interface Trial {
   targets: readonly Target[]
   isCopy: boolean
   cluster: ChosenCluster
 }
 
-/** One note for each definite verdict that the answer does not have. */
+/** Evaluates the trials, and returns one note per definite verdict that differs from the answer. */
 function* describeTrials<T>(
   { snapshot, query, ask }: QueryContext<T>,
   { answer }: Outcome<T>,
@@ -174,7 +181,10 @@ function* describeTrials<T>(
   )
 }
 
-/** A list of permissions has the rows of all clusters that were asked, and a list of connections only those of one. */
+/**
+ * Splits targets by whether a list covers them. A permission list merges the rows of all evaluated clusters, but a
+ * connection list shows only one cluster.
+ */
 function splitByShown<T>(
   { query }: QueryContext<T>,
   { asked, shown, answer }: Outcome<T>,
@@ -190,7 +200,10 @@ function splitByShown<T>(
   return { listed, notShown }
 }
 
-/** Says which of the evaluated targets Flux or Argo CD does not deploy, in a repository that uses one of them. */
+/**
+ * Returns a note that names the evaluated targets that Flux or Argo CD does not deploy, if the repository uses either
+ * tool.
+ */
 function describeUnreached<T>({ snapshot }: QueryContext<T>, { selection, asked }: Outcome<T>): string[] {
   const tools = [...new Set(selection.entryPoints.flatMap(entryPoint => entryPoint.tools ?? []))].sort()
   if (selection.isEmpty || tools.length === 0) return []

@@ -1,4 +1,4 @@
-/** Says which targets an answer is about, and what it takes for granted. */
+/** Describes the targets and assumptions that an answer is based on. */
 
 import type { Participant } from '../../analyzers/reads.ts'
 import { isNamedParticipant } from '../../analyzers/reads.ts'
@@ -19,17 +19,17 @@ import { createRepetitionTest } from '../target-selection/conflicts.ts'
 import { findMatches, readDeclaredParticipants, targetsContaining } from '../target-selection/participants.ts'
 import { findOriginObjects, findSourcePaths } from './alternatives.ts'
 
-/** A cluster that was asked, and what of it the answer has used. */
+/** An evaluated cluster, with the objects that decided its answer. */
 interface ClusterUse {
   cluster: ChosenCluster
   deciding: readonly KubernetesObject[]
-  /** The namespaces that were tried for its objects without a namespace; none if the user has named one. */
+  /** The namespaces that were tried for objects without a namespace. Empty if the user specified the namespace. */
   namespaces: readonly string[]
 }
 
 /**
- * The "In" and "Assumes" lines of an answer. If there are only plain files in one cluster, and they repeat no
- * object, no target is named.
+ * Builds the "In" and "Assumes" lines of an answer. Names no target if the project has only plain files that form one
+ * cluster without duplicate objects.
  */
 export function* describeTargets(
   snapshot: Snapshot,
@@ -57,7 +57,10 @@ export function* describeTargets(
 const hasRepeatedObject = ({ targets }: ChosenCluster): boolean =>
   targets.length > 1 && targets.some(createRepetitionTest(targets))
 
-/** The targets that contain a participant or an object that decides. If there are none, the only one that is built. */
+/**
+ * Finds the targets that contain a participant or a deciding object. Falls back to the cluster's only built target, or
+ * to its only target.
+ */
 function findConcernedTargets({ cluster, deciding }: ClusterUse, participants: readonly Participant[]): Target[] {
   const { targets } = cluster
   const paths = new Set(findSourcePaths(deciding, cluster))
@@ -70,7 +73,7 @@ function findConcernedTargets({ cluster, deciding }: ClusterUse, participants: r
   return [built, targets].find(({ length }) => length === 1)?.slice() ?? []
 }
 
-/** The assumptions of the objects that decide, and of those that have what the question names. */
+/** Lists the assumptions made to build the deciding objects and the objects that declare a participant. */
 function listAssumptionsOfObjects(use: ClusterUse, participants: readonly Participant[]): string[] {
   const deciding = new Set(findOriginObjects(use.deciding, use.cluster))
   return findConcernedTargets(use, participants).flatMap(target => {
@@ -82,8 +85,9 @@ function listAssumptionsOfObjects(use: ClusterUse, participants: readonly Partic
 }
 
 /**
- * What was assumed to ask one cluster: optional parts are applied, templates count as written, and objects without a
- * namespace are in that of the question. The last is only said if such an object took part.
+ * Lists the assumptions made to evaluate one cluster: optional parts are applied, unrendered templates count as
+ * written, and objects without a namespace are in the query's namespace. The namespace is only listed if the answer
+ * used such an object.
  */
 function listClusterAssumptions(
   { cluster, deciding, namespaces }: ClusterUse,
@@ -97,16 +101,19 @@ function listClusterAssumptions(
   const usesAssumedNamespace =
     matches.some(match => match.namespace === '' && ['account', 'pods'].includes(match.type)) ||
     findOriginObjects(deciding, cluster).some(dependsOnTargetNamespace)
-  const isToldByQuestion = namespace !== FILES_NAMESPACE && others.length === 0 && usesAssumedNamespace
+  const isNamespaceFromQuery = namespace !== FILES_NAMESPACE && others.length === 0 && usesAssumedNamespace
   return [
     ...cluster.parts.map(part => `${nameOf(part)} is applied`),
     ...deciding.flatMap(({ document, uri }) => (document.template ? `${nameOf(resolvePath(uri))} as written` : [])),
-    ...(isToldByQuestion ? [`namespace ${namespace}`] : []),
+    ...(isNamespaceFromQuery ? [`namespace ${namespace}`] : []),
   ]
 }
 
-/** For an answer without a target: the files that may have what it is about. */
-export function notesOnUnread({ files }: Snapshot): string[] {
+/**
+ * Returns a note that names the unsupported tools whose files are in the project. It explains why no target matched a
+ * query.
+ */
+export function describeUnreadToolFiles({ files }: Snapshot): string[] {
   const tools = new Set([...files.keys()].flatMap(uri => findOtherToolByFileName(uri) ?? []))
   return tools.size > 0 ? [`The files of ${listAnd([...tools])} are not read`] : []
 }

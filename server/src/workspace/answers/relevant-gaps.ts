@@ -1,4 +1,4 @@
-/** Finds the gaps that can change an answer. */
+/** Finds the gaps (sources that could not be read) that can change an answer. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { GapQuestion, Participant } from '../../analyzers/reads.ts'
@@ -17,18 +17,18 @@ export interface QueryWithOutcome {
   participants: readonly Participant[]
   /** Absent for a list. */
   request?: Request | undefined
-  /** The answer without the gaps. */
+  /** The outcome of the connection if gaps are ignored. */
   connection?: ConnectionOutcome | undefined
 }
 
 /**
- * The gaps that can change an answer. `kinds` are those that the answer reads. A gap whose name is a part of a participant's
- * name is likely the cause, and comes first.
+ * Finds the gaps that can change an answer. `kinds` lists the kinds that the query reads. Gaps whose object name is
+ * part of a participant's name are the likely cause, so they come first.
  */
 export function findRelevantGaps(targets: readonly Target[], kinds: readonly string[], query: QueryWithOutcome): Gap[] {
   const { analyzer, participants } = query
   if (targets.every(({ gaps }) => gaps.length === 0)) return []
-  const candidates = settleScopes(targets, participants).filter(
+  const candidates = resolveGapScopes(targets, participants).filter(
     gap =>
       canScopeHold(gap.scope, { kinds }) &&
       (gap.cause.type !== 'dependency' || canHaveParticipant(gap, participants, targets)),
@@ -48,8 +48,8 @@ export function findRelevantGaps(targets: readonly Target[], kinds: readonly str
 }
 
 /**
- * Whether an object whose values are unknown can matter: it is in a namespace of the question, or it is cluster-scoped and
- * its text names a participant.
+ * Guesses whether an object with unknown values can affect the query: it is in one of the query's namespaces, or it is
+ * cluster-scoped and its text contains a participant's name.
  */
 export function isNearParticipants(
   object: KubernetesObject,
@@ -65,7 +65,7 @@ export function isNearParticipants(
   return canScopeHold(scopeOfDestination(namespace), { namespaces })
 }
 
-/** "" means any namespace. */
+/** Lists the namespaces that a participant can be in. "" means any namespace. */
 function listPossibleNamespaces(participant: Participant, targets: readonly Target[]): string[] {
   if (participant.namespace) return [participant.namespace]
   const namespaces = targets.flatMap(target => findMatches(participant, target)).map(({ namespace }) => namespace)
@@ -73,8 +73,8 @@ function listPossibleNamespaces(participant: Participant, targets: readonly Targ
 }
 
 /**
- * Whether a gap can contain what the question names. A missing dependency of a chart is only a gap for its own
- * workloads and accounts, which no file shows.
+ * Checks whether a gap can contain a service account or workload that the query names and no target defines. A missing
+ * chart dependency only matters for such participants, or if the query names no participant.
  */
 function canHaveParticipant(gap: Gap, participants: readonly Participant[], targets: readonly Target[]): boolean {
   const named = participants.filter(isNamedParticipant)
@@ -91,10 +91,11 @@ function canHaveParticipant(gap: Gap, participants: readonly Participant[], targ
 }
 
 /**
- * Settles the scopes of the gaps whose namespace the files do not name. What the question names must come from somewhere, so
- * if no target has it, such a gap can be anywhere. Otherwise it stays with the objects around it.
+ * Returns the targets' gaps, resolving the scope of each gap whose namespace the files do not specify. A participant
+ * that no target defines must come from somewhere, so such gaps then cover all namespaces. Otherwise a gap keeps the
+ * namespaces of nearby objects, or only counts if its target contains a participant.
  */
-function settleScopes(targets: readonly Target[], participants: readonly Participant[]): Gap[] {
+function resolveGapScopes(targets: readonly Target[], participants: readonly Participant[]): Gap[] {
   const targetsByParticipant = participants
     .filter(participant => participant.namespace || isNamedParticipant(participant))
     .map(participant => targetsContaining(participant, targets))

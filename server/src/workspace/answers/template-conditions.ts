@@ -1,4 +1,7 @@
-/** A template of Jinja or another tool is not rendered. It is read as written, with all of its branches. */
+/**
+ * Handles conditions in templates that are not rendered, such as Jinja. They are read as written, with all branches
+ * included.
+ */
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { keepTakenBranches } from '../../objects/taken-part.ts'
@@ -15,21 +18,24 @@ export const WITH_CONDITIONS: Condition = {
 }
 
 export interface Unconditional {
-  /** What is left if no condition is true. */
+  /** The cluster with all conditional branches removed. */
   cluster: Cluster
-  /** The documents of the objects that are not whole in it. */
+  /** The documents whose objects were partly or completely removed. */
   changed: ReadonlySet<YamlDocument>
   /** The number of different branches. */
   branches: number
 }
 
-/** The cluster as it is if no condition of a template is true. undefined if no policy has a condition, or is in one. */
+/**
+ * Returns the cluster with all conditional template branches removed, or undefined if no policy contains a branch or is
+ * inside one.
+ */
 export const withoutConditions = (cluster: Cluster, snapshot: Snapshot): Unconditional | undefined =>
   cluster.memo(createConditionRemover)(snapshot)
 
 /**
- * Makes a copy of a cluster without the parts of policies that are under a condition of an unrendered template. If the
- * answer differs there, it depends on those conditions. Returns undefined if there are none.
+ * Implements `withoutConditions`, cached per snapshot. If the answer differs in the reduced cluster, it depends on the
+ * template's conditions.
  */
 const createConditionRemover = ({ policies, manifests }: Cluster) =>
   memoizeByObject(({ files }: Snapshot): Unconditional | undefined => {
@@ -61,7 +67,7 @@ const createConditionRemover = ({ policies, manifests }: Cluster) =>
     }
   })
 
-/** A condition can contain several documents. Returns the branch in which each one starts. */
+/** Maps each document of a file to the template branch in which it starts. A branch can span several documents. */
 export const findDocumentBranches = memoizeByObject((file: SourceFile) => {
   const starts = new Map<YamlDocument, Branch>()
   let branch: Branch = []

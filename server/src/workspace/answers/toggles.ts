@@ -1,4 +1,7 @@
-/** The policies, roles and bindings that are disabled: by the values of a chart, or because no kustomization takes them in. */
+/**
+ * Finds policies, roles and bindings that are disabled, either by chart values or because no kustomization includes
+ * them.
+ */
 
 import { joinShortList } from '../../analyzers/quoting.ts'
 import type { ValuesToggle } from '../../api/target.ts'
@@ -12,20 +15,20 @@ import type { Snapshot } from '../snapshot.ts'
 import { isEnabled, isEntryPoint } from '../target.ts'
 import { type ChosenCluster, joinTargets } from '../target-selection/chosen-cluster.ts'
 
-/** A cluster with one more thing enabled. */
+/** A variant of a cluster in which a disabled file, template or rule is enabled. */
 export interface Toggle {
   /** "networkPolicy.enabled=true", "base/network-policy.yaml" */
   title: string
   cluster: ChosenCluster
-  /** Only for a chart. */
+  /** The values to set. Only present for a chart. */
   values?: ValuesToggle
 }
 
 interface Toggles {
   toggles: Toggle[]
-  /** All optional files at once, because a role and its binding can be in different ones. */
+  /** Enables all optional files at once, because a role and its binding can be in different files. */
   together: Toggle | undefined
-  /** The number of those above the limit. */
+  /** The number of candidates that were skipped because of the limit. */
   untried: number
 }
 

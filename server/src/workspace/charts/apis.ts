@@ -1,4 +1,4 @@
-/** The APIs of add-ons: which ones a release asks for in .Capabilities, and which ones CRDs define. */
+/** Finds the add-on APIs that a release looks up in .Capabilities, and the APIs that CRDs define. */
 
 import type { ChartFile, Output, Release, Rendering } from '../../helm/types.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
@@ -7,9 +7,9 @@ import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { parseStream } from '../../yaml/stream.ts'
 
 export interface ReleaseApis {
-  /** Those that could change an answer if the cluster had them: "cilium.io/v2", "cilium.io/v2/CiliumNetworkPolicy". */
+  /** Missing APIs whose presence could change an answer: "cilium.io/v2", "cilium.io/v2/CiliumNetworkPolicy". */
   absentApis: readonly string[]
-  /** The APIs of a group that its skipped CRDs define. */
+  /** Returns the APIs of a group that are defined by CRDs that the release rendered but did not parse. */
   findSkippedApis(group: string): readonly string[]
 }
 
@@ -17,7 +17,7 @@ export const groupOfApi = (api: string): string => api.replace(/\/.*/, '')
 
 const isOfAddOn = (api: string): boolean => groupOfApi(api).includes('.') && !isBuiltInGroup(groupOfApi(api))
 
-/** The APIs of add-ons that these templates have asked for in vain. */
+/** Lists the add-on APIs that the selected templates looked up and did not find. */
 export function findAbsentApis(
   { asked }: Rendering,
   release: Release,
@@ -27,7 +27,10 @@ export function findAbsentApis(
   return [...new Set(apis)].filter(api => isOfAddOn(api) && !release.apis?.includes(api))
 }
 
-/** What Helm's .Capabilities.APIVersions has because of an object: each served version, alone and with the kind. */
+/**
+ * Lists the entries that a CRD adds to Helm's .Capabilities.APIVersions: each served version, with and without the
+ * kind.
+ */
 export const listApisOfCrd = ({ kind, root, path }: KubernetesObject): string[] =>
   kind === 'CustomResourceDefinition' ? readServedApis(createReader(root, path)) : []
 
@@ -41,7 +44,10 @@ function readServedApis(definition: StructReader): string[] {
     .flatMap(api => [api, `${api}/${spec.struct('names')?.text('kind')}`])
 }
 
-/** The APIs of the CRDs that downloaded files have printed, and that name a group. They are not among the objects. */
+/**
+ * Lists the APIs of the CRDs in downloaded templates whose output mentions `group`. These CRDs are not among the
+ * target's objects, so they are parsed here.
+ */
 export function findDefinedApis(outputs: readonly Pick<Output, 'origin' | 'text'>[], group: string): string[] {
   return outputs
     .filter(
@@ -52,5 +58,7 @@ export function findDefinedApis(outputs: readonly Pick<Output, 'origin' | 'text'
     .flatMap(definition => (definition.text('kind') === 'CustomResourceDefinition' ? readServedApis(definition) : []))
 }
 
-/** Lines that are indented this far belong to a schema. They are megabytes, and say nothing about the API. */
+/**
+ * Matches deeply indented lines, which belong to a CRD's schema. Schemas can be megabytes long and are not needed here.
+ */
 const SCHEMA_LINES = /^ {13}.*\n/gm

@@ -1,4 +1,6 @@
-/** Finds the renderings that a diff needs to see the changed lines of a chart, and the lines that no rendering shows. */
+/**
+ * Finds the renderings that a diff needs to cover a chart's changed lines, and reports the lines that stay uncovered.
+ */
 
 import { mapTask, type Task } from '../../base/task.ts'
 import { failedTemplateOf, type Gap } from '../../cluster/gap.ts'
@@ -19,11 +21,11 @@ import {
 
 export interface ChangeCoverage {
   renderings: ReleaseVariant[]
-  /** The changed statements that no rendering shows. A statement can be listed for several causes. */
+  /** The changed statements that no rendering covers. A statement is listed once per cause. */
   missed: { targetStatement: PlacedStatement; cause: MissCause }[]
 }
 
-/** A further rendering of a release: with more values, as an upgrade, or both. */
+/** An additional rendering of a release: with more values, as an upgrade, or both. */
 export interface ReleaseVariant extends CoveringValues {
   isUpgrade: boolean
 }
@@ -35,7 +37,7 @@ export interface ReleaseVariant extends CoveringValues {
  */
 export type MissCause = 'cluster' | 'failure' | 'values'
 
-/** The upgrade with the release's own values. */
+/** An upgrade without additional values. */
 const PLAIN_UPGRADE: ReleaseVariant = {
   set: [],
   assignments: [],
@@ -45,7 +47,10 @@ const PLAIN_UPGRADE: ReleaseVariant = {
   isUpgrade: true,
 }
 
-/** Covers the statements that differ from another version of the chart. `gaps` are those of the release with its own values. */
+/**
+ * Finds renderings that execute the statements that differ from another version of the chart. `gaps` comes from
+ * rendering the release without additional values.
+ */
 export function* coverChanges(
   { chart, release, gaps }: { chart: Chart; release: Release; gaps: readonly Gap[] },
   counterpartOf: CounterpartOf,

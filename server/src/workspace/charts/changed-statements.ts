@@ -1,4 +1,4 @@
-/** The statements of a chart's templates that a change has touched, or that read a value which it has touched. */
+/** Finds the template statements that a change edited, or that read a changed value. */
 
 import { diffArrays } from 'diff'
 import { groupBy } from '../../base/group-by.ts'
@@ -31,18 +31,21 @@ import { findPlainKinds } from './plain-documents.ts'
 import { findTemplateKinds } from './template-kinds.ts'
 import { isAtReadField, listFieldsAt } from './workload-fields.ts'
 
-/** The text of a file in the other version; undefined if it has none. */
+/** Returns a file's text on the other side of the diff, or undefined if the file does not exist there. */
 export type CounterpartOf = (path: string) => string | undefined
 
-/** What a change of a chart has touched. */
+/** The statements affected by a change to a chart. */
 export interface ChangedStatements {
   graph: CallGraph
   edited: ReadonlySet<PlacedStatement>
-  /** Those that may read a changed value or file. */
+  /** The statements that may read a changed value or file. */
   reading: readonly PlacedStatement[]
 }
 
-/** undefined if no file has changed. Changes of downloaded charts do not count. */
+/**
+ * Finds the statements affected by a chart's changed files, ignoring downloads and archives. Returns undefined if no
+ * file changed.
+ */
 export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf): ChangedStatements | undefined {
   const changedFiles = chart.files.filter(
     file => !file.download && !file.path.endsWith('.tgz') && file.text() !== counterpartOf(file.path),
@@ -55,39 +58,40 @@ export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf
   return { graph, edited, reading }
 }
 
-/** The statements that a change concerns, and that can print something which an answer reads. */
+/** Lists the affected statements whose output can change an answer. */
 const listRelevantStatements = ({ graph, edited, reading }: ChangedStatements): PlacedStatement[] =>
   [...new Set([...edited, ...reading])].filter(targetStatement => canChangeAnswer(targetStatement, graph))
 
 const isInPolicy = (targetStatement: PlacedStatement, graph: CallGraph): boolean =>
   listContents(targetStatement, graph).has('policy')
 
-/** Whether an edited statement has to be compared with each of its possible results. */
-function canDecide(targetStatement: PlacedStatement, { graph, edited }: ChangedStatements): boolean {
+/** Checks whether a statement was edited and must be rendered with each of its possible outcomes. */
+function needsAllOutcomes(targetStatement: PlacedStatement, { graph, edited }: ChangedStatements): boolean {
   if (!edited.has(targetStatement)) return false
   return isControlStatement(targetStatement.statement)
     ? guardsOldText(targetStatement, edited)
     : isInPolicy(targetStatement, graph)
 }
 
-/** The statements that a diff has to run. */
+/** Lists the statements that the renderings for a diff must execute. */
 export function listCoverageGoals(changed: ChangedStatements): CoverageGoal[] {
   const { graph } = changed
   const targetStatements = listRelevantStatements(changed)
-  // A new rule can be without effect in a Role, and dangerous in the ClusterRole that a value makes of it.
+  // Also cover each kind that the template can print. A new rule can be harmless in a Role, but dangerous if a value
+  // turns it into a ClusterRole.
   const inPolicies = targetStatements.filter(targetStatement => isInPolicy(targetStatement, graph))
   const templates = new Set(inPolicies.flatMap(targetStatement => [...graph.pathTo(targetStatement).templates]))
   const choosingKind = [...templates].flatMap(template => statementsChoosingKind(template, graph))
   return [
     ...targetStatements.map(targetStatement => ({
       targetStatement,
-      needsBothBranches: canDecide(targetStatement, changed),
+      needsBothBranches: needsAllOutcomes(targetStatement, changed),
     })),
     ...choosingKind.map(targetStatement => ({ targetStatement, needsBothBranches: true, isOptional: true })),
   ]
 }
 
-/** The statements that ask whether the release is an upgrade, in the templates that a change concerns. */
+/** Lists the statements in affected templates that check whether the release is an upgrade. */
 export function listUpgradeReads(changed: ChangedStatements): PlacedStatement[] {
   const { graph } = changed
   const templatesOf = (placed: PlacedStatement) => [...graph.pathTo(placed).templates]
@@ -98,8 +102,8 @@ export function listUpgradeReads(changed: ChangedStatements): PlacedStatement[] 
 }
 
 /**
- * The changed statements that decide access, but that no values can get compared, because they depend on the cluster or on
- * the release. `unreached` are the statements for which no values were found.
+ * Lists the changed statements that affect access but cannot be covered by setting values, because they depend on the
+ * cluster or the release. `unreached` lists the statements for which no values were found.
  */
 export function listStatementsBeyondValues(
   changed: ChangedStatements,
@@ -108,7 +112,9 @@ export function listStatementsBeyondValues(
   const { graph } = changed
   const comparingName = listRelevantStatements(changed).filter(
     targetStatement =>
-      canDecide(targetStatement, changed) && isInPolicy(targetStatement, graph) && comparesRelease(targetStatement),
+      needsAllOutcomes(targetStatement, changed) &&
+      isInPolicy(targetStatement, graph) &&
+      comparesRelease(targetStatement),
   )
   const guarded = unreached.filter(
     targetStatement =>
@@ -117,7 +123,7 @@ export function listStatementsBeyondValues(
   return [...comparingName, ...guarded]
 }
 
-/** The places in templates where a statement prints a part of a policy, or the identity of a workload. */
+/** Lists the call sites at which a statement prints part of a policy, or an identity field of a workload. */
 export const listAccessSites = (targetStatement: PlacedStatement, graph: CallGraph): PlacedStatement[] =>
   [...graph.pathTo(targetStatement).callSites].filter(canDecideAccess)
 
@@ -126,15 +132,19 @@ const getStatementText = ({ file, statement }: PlacedStatement): string =>
 
 const COMPARING_FUNCTION = /^(?:eq|ne|has\w*|contains|get|index|regexMatch)$/
 
-/** Whether code asks under which name or in which namespace the chart is installed. No value can set that, so only one of its cases is rendered. */
+/**
+ * Checks whether a statement branches on the release name or namespace. Values cannot change those, so only one case is
+ * rendered.
+ */
 const comparesRelease = ({ statement }: PlacedStatement): boolean =>
   readsReleaseNameOrNamespace(statement) &&
   !onlyDecidesName(statement) &&
   listOperands(statement).some(operand => operand.type === 'function' && COMPARING_FUNCTION.test(operand.name))
 
 /**
- * The places where a change together with something that is read from the cluster decides a policy, or the account or
- * the labels of a workload. It renders the release with its own values and with those of the coverage.
+ * Finds the statements in which a change combines with data from the cluster to determine a policy, or a workload's
+ * service account or labels. Renders the release with its own values, and with each set of values from the coverage
+ * search.
  */
 export function* findPlacesDecidedByCluster(
   changed: ChangedStatements,
@@ -164,13 +174,16 @@ export function* findPlacesDecidedByCluster(
   )
 }
 
-/** Charts choose the version of an API by what the cluster serves. That changes no access. */
+/** Policy fields that do not affect access. For example, charts often choose the apiVersion that the cluster serves. */
 const FIELDS_WITHOUT_ACCESS = ['apiVersion', 'annotations']
 
-/** The fields of a workload that say who it is. */
+/** The fields by which policies and bindings identify a workload. */
 const IDENTITY_FIELDS = ['kind', 'namespace', 'labels', 'selector', 'serviceAccount', 'serviceAccountName']
 
-/** Whether a statement of a template, or the branches of a condition, print a policy or the identity of a workload. */
+/**
+ * Checks whether a template statement, including its branches, prints part of a policy or an identity field of a
+ * workload.
+ */
 function canDecideAccess(placed: PlacedStatement): boolean {
   const { file, statement } = placed
   const span = { start: statement.start, end: findEnd(statement) }
@@ -180,19 +193,22 @@ function canDecideAccess(placed: PlacedStatement): boolean {
   const content = canStartDocument(placed) ? 'policy' : classifyText(documents)
   if (content === 'nothing' || file.path.endsWith('NOTES.txt')) return false
   const fields = listFieldsAt(file, span)
-  // A condition without text of its own can end a loop, or set a variable.
+  // A condition that prints nothing still counts, because it can end a loop or set a variable.
   if (content === 'policy')
     return fields.length === 0 || fields.some(field => !FIELDS_WITHOUT_ACCESS.includes(field ?? ''))
   return fields.some(field => field === undefined || IDENTITY_FIELDS.includes(field))
 }
 
-/** The span of a condition ends before its branches. */
+/** Returns the end offset of a statement including its branches, which the span of a control statement excludes. */
 function findEnd(statement: Statement): number {
   const last = isControlStatement(statement) ? (statement.otherwise.at(-1) ?? statement.body.at(-1)) : undefined
   return last ? findEnd(last) : statement.end
 }
 
-/** The code on a line with "kind:", and the conditions with such a line in both of their branches. */
+/**
+ * Finds the statements that determine an object's kind: actions on a "kind:" line, and conditions with such a line in
+ * both branches.
+ */
 function statementsChoosingKind(template: ChartFile, graph: CallGraph): PlacedStatement[] {
   const text = template.text()
   const hasKind = (branch: readonly Statement[]) =>
@@ -205,8 +221,8 @@ function statementsChoosingKind(template: ChartFile, graph: CallGraph): PlacedSt
 }
 
 /**
- * The statements of a chart that may read a file which is not a template. A template can read the values, and with
- * .Files any other file of its chart.
+ * Finds the statements that may read a changed non-template file: readers of the changed keys for values.yaml, and all
+ * uses of .Files for other files.
  */
 function statementsReadingFile(file: ChartFile, counterpart: string, graph: CallGraph): PlacedStatement[] {
   if (graph.statementsIn(file).length > 0) return []
@@ -242,10 +258,16 @@ function statementsOnChangedLines(file: ChartFile, graph: CallGraph, counterpart
   })
 }
 
-/** Comparing takes the square of this. Beyond it more lines are covered than needed, so nothing is missed. */
+/**
+ * Limits the line diff, whose cost is quadratic in the number of edits. Above the limit all lines count as changed,
+ * which is safe.
+ */
 const MOST_EDITS = 2_000
 
-/** The lines of a text that its counterpart lacks. All count as changed if the two have too little in common. */
+/**
+ * Returns the spans of the lines that are in `text` but not in `counterpart`, or of all lines if the diff exceeds the
+ * limit.
+ */
 function changedLines(text: string, counterpart: string): Span[] {
   const lines = text.split('\n')
   const parts = diffArrays(counterpart.split('\n'), lines, { maxEditLength: MOST_EDITS }) ?? [
@@ -262,7 +284,10 @@ function changedLines(text: string, counterpart: string): Span[] {
   return changed
 }
 
-/** A condition around new text alone has no effect while it is false. */
+/**
+ * Checks whether a condition encloses unchanged statements. If it encloses only new text, its false case needs no
+ * comparison.
+ */
 function guardsOldText({ statement }: PlacedStatement, edited: ReadonlySet<PlacedStatement>): boolean {
   if (!isControlStatement(statement)) return false
   const editedStatements = unwrapStatements(edited)
@@ -276,11 +301,11 @@ const unwrapStatements = memoizeByObject(
 )
 
 /**
- * The statements that may read one of these values. `keys` are paths with dots. Inside a "with", and after a variable,
- * a template only names the end of a path.
+ * Finds the statements that may read one of these values, given as dotted paths. Also matches relative paths, because a
+ * template only names the end of a path inside "with" or after a variable.
  */
 function statementsReading(keys: readonly string[], graph: CallGraph): PlacedStatement[] {
-  // The values of a subchart are below its name.
+  // Also try each key without its first segment, because a subchart's values are nested under its name.
   const changed = new Set(keys.flatMap(key => [key, key.replace(/^[^.]*\./, '')]))
   const restsByPrefix = groupBy(
     [...changed].flatMap(key =>
@@ -306,15 +331,15 @@ function statementsReading(keys: readonly string[], graph: CallGraph): PlacedSta
   return [...direct, ...indirect]
 }
 
-/** ["a", "b"] to "a" and "a.b". */
+/** Turns ["a", "b"] into ["a", "a.b"]. */
 const listKeyPrefixes = (steps: readonly string[]): string[] => steps.map((_, i) => steps.slice(0, i + 1).join('.'))
 
 /** A heuristic for a helper that no template includes by name: it matters if it has a key of a role, binding or policy. */
 const HELPER_POLICY_KEY = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
 
 /**
- * Whether a statement can affect an object that an answer reads. A heuristic on the text of the templates that reach a
- * statement. It errs on the side of "yes".
+ * Checks whether a statement can affect an object that a query reads. This is a heuristic on the text of the templates
+ * that reach the statement, and it returns true when in doubt.
  */
 function canChangeAnswer(targetStatement: PlacedStatement, graph: CallGraph): boolean {
   if (
@@ -323,7 +348,7 @@ function canChangeAnswer(targetStatement: PlacedStatement, graph: CallGraph): bo
   )
     return true
   const contents = listContents(targetStatement, graph)
-  // Nothing includes its definition by name, so only a computed name or "tpl" can run it.
+  // No template includes this helper by name, so only a computed name or "tpl" can run it.
   if (contents.size === 0) return HELPER_POLICY_KEY.test(getStatementText(targetStatement))
   if (contents.has('policy') || canStartDocument(targetStatement)) return true
   return contents.has('workload') && isAtReadField(targetStatement.file, targetStatement.statement)
@@ -333,8 +358,8 @@ const listContents = (targetStatement: PlacedStatement, graph: CallGraph) =>
   new Set(Array.from(graph.pathTo(targetStatement).templates, classifyContent))
 
 /**
- * Whether a statement can print a further YAML document. What is printed at the start of a line, and is not indented,
- * can be any further object.
+ * Checks whether a statement can print an additional YAML document. Unindented output at the start of a line can be any
+ * object.
  */
 function canStartDocument(targetStatement: PlacedStatement): boolean {
   const { file, statement, definition } = targetStatement
@@ -352,7 +377,10 @@ const classifyContent = memoizeByObject(
 
 const ACTION = /\{\{.*?(?:\}\}|$)/gs
 
-/** The most important thing that some documents of a template can print. One that hides its kind can be a policy. */
+/**
+ * Classifies template text by the most important object that it can print. A document of unknown kind counts as a
+ * policy.
+ */
 function classifyText(text: string): Content {
   const kinds = findTemplateKinds(text)
   const hidesKind = text

@@ -2,7 +2,7 @@
 
 export const CHART_FILE = 'Chart.yaml'
 
-/** Matches at each step of a path from which the rest names a file of a chart, or of one of its subcharts. */
+/** Matches at each path segment where the remainder is a valid path inside a chart or one of its subcharts. */
 const START_OF_CHART = /(?<=^|\/)(?=(?:charts\/[^/]+\/)*(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$))/g
 
 /** The folders in which a Chart.yaml would make this file part of a chart or of its subcharts. */

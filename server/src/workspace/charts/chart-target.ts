@@ -1,4 +1,7 @@
-/** A chart whose release name and namespace can be left open. It becomes a target once they are chosen. */
+/**
+ * Turns charts into targets. An `InstallableChart` leaves the release name and namespace open, and becomes a
+ * `ChartTarget` once it is rendered with them.
+ */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { TargetDefinition } from '../../api/target.ts'
@@ -29,17 +32,17 @@ export { formatAssignment } from '../../helm/cover.ts'
 export { PLACEHOLDER_VALUE } from '../../helm/trace-branches.ts'
 export { splitSetPath } from '../../helm/value-paths.ts'
 
-/** What a question can tell about a release. The definition of the target wins over it. */
+/** The release settings that a query can supply. The target's definition takes precedence. */
 export interface ReleaseOptions {
   kubernetesVersion: string
   /** Default: the name of the chart. */
   release?: string | undefined
   /** Default: "default", as in Helm. */
   namespace?: string | undefined
-  /** Further arguments of --set. */
+  /** Additional --set arguments. */
   set?: readonly string[] | undefined
   isUpgrade?: boolean | undefined
-  /** The release only has the output of the templates that can print one of these kinds. */
+  /** Renders only the templates that can print one of these kinds. */
   onlyKinds?: readonly string[] | undefined
 }
 
@@ -56,50 +59,55 @@ export interface ChartTarget extends Target {
   chart: Chart
   release: string
   namespace: string
-  /** The arguments of --set that it is rendered with. */
+  /** The --set arguments that the release was rendered with. */
   set: readonly string[]
-  /** The user has set the namespace, so it is not up to a question. */
+  /** True if the user configured the namespace, so a query cannot change it. */
   hasOwnNamespace: boolean
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
-  /** The same in another namespace. */
+  /** Renders this release in another namespace. */
   inNamespace(namespace: string): Task<ChartTarget>
-  /** The same release when it is upgraded, instead of installed. */
+  /** Renders this release as an upgrade instead of an install. */
   asUpgrade(): Task<ChartTarget>
-  /** The same with further arguments of --set. */
+  /** Renders this release with additional --set arguments. */
   withValues(set: readonly string[]): Task<ChartTarget>
-  /** The same with the values that make one of these print something; undefined if none are found. */
+  /**
+   * Renders this release with values that enable a `silent` template. Returns undefined if no such values are found.
+   */
   withTemplate(template: ChartFile): Task<{ set: readonly string[]; target: ChartTarget } | undefined>
-  /** For each disabled list item in these templates, the arguments of --set that enable it. */
+  /** Finds the --set arguments that enable each disabled list item in these templates. */
   findItemToggles(templates: readonly ChartFile[]): Task<Toggles<string>>
-  /** The further values with which it runs the statements that differ from another version. */
+  /** Finds additional values that execute the statements that differ from another version of the chart. */
   coverChanges(counterpartOf: CounterpartOf): Task<ChangeCoverage>
-  /** The further values with which it runs all conditional statements of its templates for these kinds. */
+  /** Finds additional values that execute all conditional statements in the templates for these kinds. */
   coverKinds(kinds: readonly string[]): Task<Coverage>
 }
 
 export const isChart = (target: Target): target is ChartTarget => target.source === 'chart'
 
 export interface InstallableChart {
-  /** For each object of these kinds that the values disable in a release, the arguments of --set that switch it on. */
+  /** Finds the --set arguments that enable each disabled object of these kinds. */
   findToggles(releaseOptions: ReleaseOptions, kinds: readonly string[]): Task<Toggles<string>>
   chart: Chart
   definition: TargetDefinition
-  /** An option or .whichrule.yaml defines it. */
+  /** True if the chart is configured by an option or in .whichrule.yaml, rather than discovered. */
   isNamed: boolean
-  /** The path of its targets: its name if the user gave it one, or else its folder. */
+  /** The `path` of the chart's targets: the configured name, or else the chart's folder. */
   path: string
-  /** The paths of its own files, of those of its dependencies, and of its values. */
+  /** The paths of the chart's files, its dependencies' files and its values files. */
   files: ReadonlySet<string>
   deploy(releaseOptions: ReleaseOptions): Task<ChartTarget>
 }
 
-/** A question needs the default release and a few that it may tell. Each keeps those with values enabled. */
+/**
+ * The size of the release cache. A query needs the default release and a few inferred releases. Each release caches its
+ * own variants with extra values.
+ */
 const RELEASES_KEPT = 16
 
 /**
- * Loads the chart that a definition names. Returns undefined if the folder has no chart. It is the same object as long
- * as its files are the same.
+ * Loads the chart that a definition names, or returns undefined if the folder has no chart. The result is cached until
+ * the chart's files change.
  */
 export function findInstallableChart(
   definition: TargetDefinition,
@@ -111,7 +119,7 @@ export function findInstallableChart(
   if (!chart) return undefined
   const valuesFiles = (definition.values ?? []).map(path => fileAt(resolvePath(path)) ?? path)
   const path = definition.name ?? chart.folder
-  // Only the files of the chart are kept, and not the whole snapshot.
+  // Capture only the chart's files, so that the cache does not retain the whole snapshot.
   return reuse(`installable ${JSON.stringify([definition, isNamed])}`, [chart, ...valuesFiles], () => {
     const paths = [...chart.files, ...valuesFiles].map(file => (typeof file === 'string' ? file : file.path))
     const files = new Map(paths.map(path => [path, fileAt(path)]))
@@ -119,13 +127,16 @@ export function findInstallableChart(
   })
 }
 
-/** What all releases of a chart have in common. A file of values that is missing is its path. */
+/** The inputs shared by all releases of a chart. A missing values file is represented by its path. */
 interface ChartInputs extends Omit<InstallableChart, 'deploy' | 'findToggles' | 'files'> {
   valuesFiles: readonly (ChartFile | string)[]
   files: ReadonlyMap<string, ReturnType<Project['fileAt']>>
 }
 
-/** A chart that is rendered on demand. A release name or namespace in its definition wins over that of the question. */
+/**
+ * Creates a chart whose releases are rendered on demand and cached. A release name or namespace in the definition takes
+ * precedence over the query's.
+ */
 function createInstallable(inputs: ChartInputs): InstallableChart {
   const { chart, definition, isNamed, path, files } = inputs
   const releases = memoizeLast(
@@ -133,12 +144,12 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
     RELEASES_KEPT,
   )
   function serializeOptions({ kubernetesVersion, set = [], onlyKinds, ...releaseOptions }: ReleaseOptions): string {
-    // Helm accepts capitals in the name of a chart, but not in that of a release.
+    // Helm allows uppercase letters in chart names, but not in release names.
     const release = definition.release ?? releaseOptions.release ?? chart.name.toLowerCase()
     const namespace = definition.namespace ?? releaseOptions.namespace ?? 'default'
     return JSON.stringify({ kubernetesVersion, release, namespace, set, onlyKinds })
   }
-  // They are kept apart from the releases, because trying the switches pushes their own release out of that cache.
+  // Toggles need their own cache, because trying them evicts the original release from the release cache.
   const toggles = memoizeLast(
     optionsAsJson => onceTask(() => findTogglesOfKinds(inputs, JSON.parse(optionsAsJson))),
     RELEASES_KEPT,
@@ -170,8 +181,8 @@ function toRelease({ chart, definition, valuesFiles }: ChartInputs, releaseOptio
 }
 
 /**
- * Renders one release of a chart as a target. `base` is the same release before further values were set. Its CRDs
- * and dashboards are not rendered again.
+ * Renders one release of a chart as a target. `base` is the same release without the additional values. Output that is
+ * unchanged from `base`, such as CRDs and dashboards, is not parsed again.
  */
 function* deployRelease(inputs: ChartInputs, releaseOptions: ReleaseOptions, base?: Installation): Task<ChartTarget> {
   const { chart, definition, path, valuesFiles, files } = inputs
@@ -226,7 +237,7 @@ const createValuesGap = (path: string, chart: Chart): Gap => ({
 
 const hasListItem = (text: string): boolean => /^ *- /m.test(text)
 
-/** The members of a release that try further values. */
+/** Creates the methods of a `ChartTarget` that try additional values. */
 function createValueSearches(
   chart: Chart,
   release: Release,
@@ -247,7 +258,7 @@ function createValueSearches(
 const shortPath = (path: string, { folder }: Chart): string =>
   path.includes('://') ? relativePath(folder, resolvePath(path)) : path.replace(toFolderPrefix(folder), '')
 
-/** What an answer says about a release with these files of values and arguments of --set. */
+/** Formats a release as an assumption: "chart shop with values.yaml + prod.yaml, release web, namespace default". */
 export function describeRelease(
   chart: Chart,
   files: readonly string[],
@@ -258,7 +269,7 @@ export function describeRelease(
   return `chart ${chart.name} with ${values.join(' + ')}, release ${name}, namespace ${namespace}`
 }
 
-/** Whether a file is the chart's own, one of a subchart, or has values for it. */
+/** Checks whether a file belongs to a chart or its subcharts, or is one of its configured values files. */
 export const isFileOfChart = ({ chart, definition }: InstallableChart, path: string): boolean =>
   (definition.values ?? []).some(valuesFile => resolvePath(valuesFile) === path) ||
   ([chart.folder, ...chart.subchartFolders].some(folder => path.startsWith(toFolderPrefix(folder))) &&

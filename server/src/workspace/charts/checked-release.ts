@@ -1,4 +1,7 @@
-/** The release of a chart that rules run on. No problem may follow from what is only assumed about it. */
+/**
+ * Provides the chart releases that rules check. Assumptions about a release, such as its namespace, must not cause
+ * diagnostics.
+ */
 
 import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import { analyzers } from '../../analyzers/index.ts'
@@ -16,14 +19,14 @@ export interface CheckedRelease {
   target: Target
   /** The arguments of --set that enable the template. */
   toggles: readonly string[]
-  /** No one has chosen values for it. */
+  /** True if the user configured no values for the chart. */
   hasDefaultValues: boolean
 }
 
 /**
- * The releases in which the file at `path` is checked: the default one, and one for each template with a policy that the
- * values disable. If the file is a template, only that one is enabled. Values and helpers can affect any template,
- * so for them each is enabled in turn.
+ * Lists the releases in which the file at `path` is checked: the default release, plus releases that enable disabled
+ * policy templates. For a template, only that template is enabled. Values and helpers can affect any template, so for
+ * those files each template is enabled in turn.
  */
 export function* listCheckedReleases(
   chart: InstallableChart,
@@ -47,10 +50,13 @@ export function* listCheckedReleases(
   }))
 }
 
-/** It is asked for each file of a chart, and a template of CRDs can have megabytes. */
+/** Cached, because it is called for each file of a chart, and CRD templates can be megabytes long. */
 const mayPrintSupportedObject = memoizeByObject((file: ChartFile) => mayContainSupportedObject(file.text(), analyzers))
 
-/** Its objects are then like those of plain files without a namespace, which can be applied to any. */
+/**
+ * Removes the assumed release namespace from all objects, so that they are checked like plain files that can be applied
+ * to any namespace.
+ */
 const inAnyNamespace = memoizeByObject(
   (release: ChartTarget): Target => ({
     ...release,

@@ -1,4 +1,4 @@
-/** The dependencies that a chart gets from a server. */
+/** Lists the dependencies that a chart fetches from a remote repository. */
 
 import type { Chart } from '../../helm/chart.ts'
 import { isRemoteDependency } from '../../helm/chart.ts'
@@ -9,7 +9,10 @@ export interface RemoteDependency {
   /** As written, so it can be a range. */
   version: string
   url: string
-  /** A matching version is in charts/ or was downloaded. Another chart of these files with its name does not count. */
+  /**
+   * True if a matching version is in charts/ or was downloaded. A chart with the same name elsewhere in the project
+   * does not count.
+   */
   isAtHand: boolean
 }
 

@@ -16,11 +16,11 @@ import { CHART_FILE } from './chart-paths.ts'
 export interface Charts {
   /** The folders with a Chart.yaml. */
   folders: ReadonlySet<string>
-  /** The same object as long as its files are the same. */
+  /** Loads the chart in a folder. Returns the same instance until its files change. */
   at(folder: string): Chart | undefined
-  /** The same for a chart on a server; undefined if it was not downloaded. */
+  /** Loads a remote chart. Returns undefined if it was not downloaded. */
   downloaded(source: RemoteChart | undefined): Chart | undefined
-  /** Whether only Helm reads the file. Others in the folder of a chart can be applied as they are. */
+  /** Checks whether only Helm reads the file. Other files in a chart's folder can be plain manifests. */
   isOfChart(path: string): boolean
   budget: RepositoryBudget
 }
@@ -29,10 +29,10 @@ export const isChartFile = (path: string): boolean => `/${path}`.endsWith(`/${CH
 
 const OF_CHART = /^(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$)/
 
-/** The start of the paths in a folder. */
+/** Returns the prefix shared by all paths in a folder. */
 export const toFolderPrefix = (folder: string): string => (folder === '' ? '' : `${folder}/`)
 
-/** Both are absolute, or URIs. */
+/** Returns `path` relative to `folder`. Both must be absolute paths or URIs. */
 export function relativePath(folder: string, path: string): string {
   const [from, to] = [folder.split('/'), path.split('/')]
   const shared = [...from, undefined].findIndex((step, i) => step === undefined || step !== to[i])
@@ -40,8 +40,8 @@ export function relativePath(folder: string, path: string): string {
 }
 
 /**
- * Indexes the folders with a Chart.yaml. A chart is loaded on first use, and stays the same object until one of its
- * files changes, so that its renderings can be kept.
+ * Indexes the folders with a Chart.yaml. A chart is loaded on first use and keeps its identity until one of its files
+ * changes, so its renderings stay cached.
  */
 export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Downloads, reuse: Reuse): Charts {
   const chartFiles = [...files.values()].filter(({ path }) => isChartFile(path))
@@ -78,8 +78,8 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
 }
 
 /**
- * Returns the limit on work that all charts share. Charts outlive an edit together with their budget. If it was
- * exceeded, the edit may have removed the cause, so all are loaded again.
+ * Resets and returns the work budget that all charts share. Cached charts keep their budget across edits. An exceeded
+ * budget is replaced, which reloads all charts, because the edit may have removed the cause.
  */
 function renewSharedBudget(
   files: ReadonlyMap<string, SourceFile>,
@@ -93,7 +93,10 @@ function renewSharedBudget(
   return kept.budget
 }
 
-/** Pictures and other files that no template needs are never read. */
+/**
+ * Returns a file's size for the budget. Only archives and manifests count, so that images and similar files need not be
+ * read.
+ */
 function countBytes(file: SourceFile): number {
   if (file.path.endsWith('.tgz')) return file.bytes?.length ?? 0
   return isManifestFileName(file.path) ? file.text().length : 0
@@ -120,8 +123,8 @@ function indexChartPaths(paths: readonly string[]) {
   }
 }
 
-/** The folders of the charts that can be installed, and that no other one takes in. */
+/** Finds the folders of the charts that are neither libraries nor subcharts. */
 export function* findTopCharts({ folders, at }: Charts): Task<string[]> {
-  const taken = new Set(yield* flatMapTask(folders, folder => at(folder)?.subchartFolders ?? []))
-  return [...folders].filter(folder => !taken.has(folder) && at(folder)?.isLibrary === false)
+  const subchartFolders = new Set(yield* flatMapTask(folders, folder => at(folder)?.subchartFolders ?? []))
+  return [...folders].filter(folder => !subchartFolders.has(folder) && at(folder)?.isLibrary === false)
 }

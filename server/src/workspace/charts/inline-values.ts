@@ -6,7 +6,10 @@ import type { Node } from '../../yaml/tree.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import type { FileAt } from './rendered-objects.ts'
 
-/** The values below a path of an object. If they are parsed from a string there, all lead to that string. */
+/**
+ * Creates a values layer from the field at `path` of an object, with source positions. If the values were parsed from a
+ * string, they all map to that string.
+ */
 export function readInlineValues(
   object: KubernetesObject,
   path: Path,

@@ -1,4 +1,4 @@
-/** What Helm installs for a release of a chart. */
+/** Renders a chart release into the objects that Helm would install. */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -28,16 +28,16 @@ import { type FileAt, isInstalledByHelm, readObjectsOfKinds, readRenderedObjects
 import { canChangeValues, canPrintKind, findTemplateKinds } from './template-kinds.ts'
 
 export interface Installation extends Build, ReleaseApis {
-  /** About the dependencies that are missing, or taken from elsewhere in the files, and about APIs of add-ons. */
+  /** Assumptions about missing dependencies, dependencies taken from elsewhere in the project, and add-on APIs. */
   assumptions: readonly string[]
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
-  /** What each template has printed. */
+  /** The output of each template. */
   printed: ReadonlyMap<ChartFile, readonly PrintedObjects[]>
 }
 
 interface PrintedObjects extends Pick<Output, 'origin' | 'text'> {
-  /** undefined if the budget was too small for them. */
+  /** Undefined if parsing the output would exceed the budget. */
   objects: readonly KubernetesObject[] | undefined
   resources: readonly Resource[]
 }
@@ -45,26 +45,29 @@ interface PrintedObjects extends Pick<Output, 'origin' | 'text'> {
 export interface InstalledChart {
   chart: Chart
   release: Release
-  /** Where the HelmRelease, Application or kustomization that installs it has its own values, or can get them. */
+  /**
+   * The field for inline values in the HelmRelease, Application or kustomization that installs the chart. The field may
+   * not exist yet.
+   */
   inlineValues?: InlineValues | undefined
 }
 
 export interface InlineValues {
   object: KubernetesObject
-  /** From the root of its document. */
+  /** Relative to the document root. */
   path: Path
 }
 
 const installedCharts = new WeakMap<Rendered, InstalledChart>()
 
-/** What has printed an object, also after patches or an entry point have changed it. */
+/** Returns the chart and release that rendered an object, even after patches or an entry point changed the object. */
 export const installedChartOf = ({ rendered }: KubernetesObject): InstalledChart | undefined =>
   rendered && installedCharts.get(rendered)
 
 interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
-  /** Objects without a namespace do not get that of the release, as in `helm template`. */
+  /** If true, objects without a namespace do not get the release namespace, as in `helm template`. */
   keepsNamespaces?: boolean
-  /** The same release before a template was enabled. What it has printed too is not parsed again. */
+  /** The same release before a template was enabled. Identical output is reused instead of parsed again. */
   base?: Installation | undefined
   /** Only the templates that can print one of these kinds are rendered. */
   onlyKinds?: readonly string[] | undefined
@@ -75,7 +78,7 @@ const mayAffectKinds = prefilter(
 )
 
 /**
- * Renders a chart and parses its output, like "helm template". What cannot be rendered or parsed becomes a gap.
+ * Renders a chart and parses its output, like "helm template". Templates that cannot be rendered or parsed become gaps.
  */
 export function* installRelease(
   chart: Chart,
@@ -109,8 +112,8 @@ export function* installRelease(
 }
 
 /**
- * Parses what one template printed, unless the earlier rendering printed the same text. Invalid YAML gives no
- * resources, and those of tests are disabled.
+ * Parses one template's output, or reuses the result from `base` if the text is the same. Invalid YAML yields no
+ * resources, and test hooks are marked as disabled.
  */
 function parseOutput(
   output: Output,
@@ -134,8 +137,8 @@ function parseOutput(
 }
 
 /**
- * Makes a gap of a printed object that is not valid YAML. kubectl cannot read an object with a syntax error, and what
- * error recovery makes of it is a guess.
+ * Returns a gap if a rendered object is not valid YAML. kubectl cannot read such an object, and the parser's error
+ * recovery is only a guess.
  */
 function findSyntaxGap(
   { uri, document, rendered, kind }: KubernetesObject,
@@ -155,11 +158,12 @@ function findSyntaxGap(
   }
 }
 
-/** What the rendering took for granted, in the words that an answer lists under "Assumes". */
+/** Lists the assumptions of a rendering, as an answer shows them under "Assumes". */
 function listRenderingAssumptions(rendering: Rendering, release: Release): string[] {
   const { borrowed, ranges, gaps } = rendering
   const missingDependencies = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
-  // A template can ask whether an add-on such as Cilium is installed. That is only worth a note if it prints a policy.
+  // A template can check whether an add-on such as Cilium is installed. Only mention that if the template prints a
+  // policy.
   const addOnApis = findAbsentApis(rendering, release, file => POLICY_KIND.test(file.text()))
   return [
     ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
@@ -171,15 +175,15 @@ function listRenderingAssumptions(rendering: Rendering, release: Release): strin
   ]
 }
 
-/** What the same chart prints for a release of another name. */
+/** Renders the chart under another release name, and returns the raw output. */
 export const renderForReleaseName = ({ chart, release }: InstalledChart, name: string): string =>
   runSync(renderChart(chart, { ...release, name }))
     .outputs.map(({ text }) => text)
     .join('\n')
 
 /**
- * The gaps for templates, CRDs and files of values that were not read. Other files, such as a link to a license, rarely
- * matter.
+ * Lists the gaps for templates, CRDs and values files that could not be read. Other files, such as a link to a license,
+ * rarely matter.
  */
 function listUnreadGaps(chart: Chart, { values, defaults = [] }: Release): Gap[] {
   const ownFiles = chart.files.filter(
@@ -200,7 +204,7 @@ const toPathInChart = (path: string, { folder }: Chart): string =>
 const formatOrigin = ({ file, start }: Origin, chart: Chart): string =>
   `${toPathInChart(file.path, chart)}:${lineAt(lineStartsOf(file.text()), start) + 1}`
 
-/** Describes a part of a chart that is unknown: a dependency that is missing, or a template that fails. */
+/** Converts a missing dependency or a failed template into a gap. */
 function toGap(
   { origin, reason, template, dependency, remote, printsNothing }: RenderingGap,
   chart: Chart,
@@ -229,7 +233,7 @@ function toGap(
   return { id, reason: fullReason, cause: { type: 'failure', template }, scope: { ...IN_TARGET, kinds } }
 }
 
-/** A dependency gets the values below its name, and the global ones. */
+/** Returns the values that a dependency receives: the values under its name, and the global values. */
 function valuesOfDependency(dependency: string, { loaded }: Chart, { defaults, values }: Release): GapInput[] {
   const files = defaults ?? [loaded.files.get('values.yaml') ?? []].flat()
   return inputsOfValues([...files.map(file => ({ file })), ...values]).map(input => ({

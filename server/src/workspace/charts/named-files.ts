@@ -2,12 +2,15 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { buildCallGraph, listOperands } from '../../helm/call-graph.ts'
 import type { Chart } from '../../helm/chart.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
-import { foldersAround } from '../gitops/repository.ts'
+import { listAncestorFolders } from '../gitops/repository.ts'
 import { type Charts, toFolderPrefix } from './find-charts.ts'
 
-/** Whether a template of the chart around a file has its path, or a pattern for it, as in `.Files.Get "files/patch.yaml"`. */
+/**
+ * Checks whether a template of the enclosing chart references a file by path or glob, as in `.Files.Get
+ * "files/patch.yaml"`.
+ */
 export function isNamedByTemplate(path: string, charts: Charts): boolean {
-  const chart = foldersAround(path).flatMap(folder => charts.at(folder) ?? [])[0]
+  const chart = listAncestorFolders(path).flatMap(folder => charts.at(folder) ?? [])[0]
   if (!chart) return false
   const pathInChart = path.slice(toFolderPrefix(chart.folder).length)
   return listPathConstants(chart).some(pattern => matchesGlob(pattern, pathInChart))

@@ -1,4 +1,4 @@
-/** What features need to try the values of a chart. */
+/** Gives features access to the search for chart values. */
 
 import { buildCallGraph } from '../../helm/call-graph.ts'
 import type { ValueSearch } from '../../helm/offered-values.ts'
@@ -13,7 +13,7 @@ export {
   type ValueSearch,
 } from '../../helm/offered-values.ts'
 
-/** The templates of a release that can print one of these kinds, also those of its subcharts. */
+/** Creates a value search over the templates that can print one of these kinds, including subchart templates. */
 export function searchInTemplates({ chart, release }: InstalledChart, kinds: readonly string[]): ValueSearch {
   const files = new Set(buildCallGraph(chart.loaded).statements.map(({ file }) => file))
   const templates = [...files].filter(file => canPrintKind(file, kinds))

@@ -1,4 +1,4 @@
-/** Reads the objects in the output of a template. Each of their values leads back to the text that it comes from. */
+/** Parses the objects in a template's output, and maps each value back to its source text. */
 
 import { objectsOfDocument } from '../../analyzers/objects.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
@@ -18,11 +18,11 @@ import { findPlainKinds } from './plain-documents.ts'
 
 export type FileAt = (path: string) => SourceFile | undefined
 
-/** Helm installs an object at these events, and skips one with an event that it does not know (Helm 4.2, pkg/release/v1/hook.go). */
+/** The hook events that Helm knows. It skips an object with an unknown event (Helm 4.2, pkg/release/v1/hook.go). */
 const TEST_HOOK = /^test(?:-success)?$/
 const INSTALLED_HOOK = /^(?:pre|post)-(?:install|upgrade|rollback|delete)$/
 
-/** Parses the objects that a template has printed. Returns undefined if the budget is too small for them. */
+/** Parses the objects that a template printed. Returns undefined if that would exceed the budget. */
 export function readRenderedObjects(
   output: Output,
   fileAt: FileAt,
@@ -44,8 +44,8 @@ export function readRenderedObjects(
 }
 
 /**
- * Whether a printed document has to be parsed. Only one whose kind is certain can be left out. The CRDs of a download
- * are most of a large chart, and no one checks them.
+ * Checks whether a rendered document must be parsed. A document is only skipped if its kind is certain. Downloaded CRDs
+ * are skipped, because they make up most of a large chart and are never checked.
  */
 function canMatter(text: string, { download }: ChartFile): boolean {
   const kinds = findPlainKinds(text)
@@ -56,8 +56,8 @@ function canMatter(text: string, { download }: ChartFile): boolean {
 const mayMatter = prefilter(canMatter)
 
 /**
- * Parses an output for a first look at a chart: only objects of these kinds, and they do not lead back to their templates. To
- * find those lines takes a fifth of the time.
+ * Parses output for a quick relevance test of a chart. Returns only objects of these kinds, and skips source mapping,
+ * which takes a fifth of the time.
  */
 export function readObjectsOfKinds(
   output: Output,
@@ -76,7 +76,7 @@ const listPrintedObjects = (uri: string, document: YamlDocument, index: number):
     object => object.outerPath.length === 0 && object.kind !== undefined,
   )
 
-/** About how many values a YAML text has, without parsing it: each needs a line, or one of these signs. */
+/** Estimates the number of values in YAML text without parsing it, by counting line breaks and separators. */
 function estimateValues(text: string): number {
   const signs = /[\n,[{]|[-?] /g
   let count = 0
@@ -84,12 +84,15 @@ function estimateValues(text: string): number {
   return count
 }
 
-/** What each template has printed last. Most documents stay the same after a keystroke in another file. */
+/** Caches each template's last parsed documents by their text. Most stay the same after a keystroke in another file. */
 const lastDocuments = new WeakMap<ChartFile, ReadonlyMap<string, YamlDocument>>()
 
 type ToWritten = (span: Span) => WrittenSpan | undefined
 
-/** The objects of one printed document. They belong to the file in which its first line is written. */
+/**
+ * Reads the objects of one rendered document, with source mapping. They are attributed to the file that produced the
+ * document's first line.
+ */
 function readDocumentObjects(
   document: YamlDocument,
   toWritten: ToWritten,
@@ -116,7 +119,10 @@ function readDocumentObjects(
   )
 }
 
-/** Whether `helm install` or a later command other than `helm test` creates an object. Of a List, Helm only reads its own hook. */
+/**
+ * Checks whether any Helm command other than `helm test` creates an object. For a List, Helm reads only the hook
+ * annotation of the List itself.
+ */
 export function isInstalledByHelm({ document }: KubernetesObject): boolean {
   const hooks = createReader(document.root, []).struct('metadata')?.struct('annotations')?.optionalText('helm.sh/hook')
   if (hooks === undefined) return true
@@ -127,7 +133,7 @@ export function isInstalledByHelm({ document }: KubernetesObject): boolean {
   return events.length > 0 && events.every(event => INSTALLED_HOOK.test(event))
 }
 
-/** The parts of a span on each line, without blanks. */
+/** Splits a span into one trimmed span per non-empty line. */
 function splitIntoLines(text: string, { start, end }: Span): Span[] {
   const lines = Array.from(text.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ index, 0: { length } }) => ({
     start: start + index,
@@ -136,7 +142,7 @@ function splitIntoLines(text: string, { start, end }: Span): Span[] {
   return lines.length > 0 ? lines : [{ start: Math.max(start - 1, 0), end: start }]
 }
 
-/** From the first part to the last one that follows it in the same document. */
+/** Extends the first span to the end of the last span in the same source document. */
 function joinSpans([first, ...others]: readonly WrittenSpan[]): WrittenSpan | undefined {
   if (!first) return undefined
   const inSameObject = others.filter(({ object }) => object === first.object)

@@ -1,11 +1,14 @@
-/** Tells from the text of a template which kinds it can print, so that only the templates that matter have to run. */
+/** Infers from a template's text which kinds it can print, so that irrelevant templates need not be rendered. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import type { ChartFile } from '../../helm/types.ts'
 
-/** The kinds that a template can print; undefined if it can print any, as with `{{ toYaml .Values.extraObjects }}`. */
+/**
+ * Returns the kinds that a template can print, or undefined if it can print any kind, as with `{{ toYaml
+ * .Values.extraObjects }}`.
+ */
 export function findTemplateKinds(template: string): string[] | undefined {
   const documents = template.split(/^---/m).filter(part => HAS_CONTENT.test(part))
   const kindsByDocument = documents.map(findDocumentKinds)
@@ -19,7 +22,10 @@ const HAS_CONTENT = /^[^{#\s]|^ *\{\{-? *(?:include|template|tpl|toYaml)\b/m
 /** An action at the start of a line whose output is not indented. It can print further documents of any kind. */
 const TOP_LEVEL_HELPER = /^\{\{-? *(?:include|template|tpl)\b(?!.*indent)/m
 
-/** A kind that is computed is told by the other fields. The result is empty if none tells it. */
+/**
+ * Returns a document's possible kinds, or an empty list if they are unknown. A computed kind is inferred from other
+ * fields, such as roleRef.
+ */
 function findDocumentKinds(document: string): readonly string[] {
   if (TOP_LEVEL_HELPER.test(document)) return []
   const written = listWrittenKinds(document)
@@ -35,11 +41,11 @@ const KINDS_BY_FIELD: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^ +(?:containers|template):/m, WORKLOAD_KINDS],
 ]
 
-/** The values of the lines that start with "kind:". One that is computed, also in part, is "". */
+/** Returns the values of the lines that start with "kind:", with "" for a fully or partly computed value. */
 export const listWrittenKinds = (text: string): string[] =>
   Array.from(text.matchAll(/^kind: *["']?(\w*)(\{\{)?/gm), ([, kind = '', action]) => (action ? '' : kind))
 
-/** Whether Helm prints its output. */
+/** Checks whether Helm renders a file as manifests, unlike helpers and NOTES.txt. */
 const isTemplate = ({ path }: ChartFile): boolean =>
   /(?:^|\/)templates\//.test(path) && !/\/(?:_[^/]*|NOTES\.txt)$/.test(path)
 
@@ -48,7 +54,7 @@ const kindsOfFile = memoizeByObject((file: ChartFile) => (isTemplate(file) ? fin
 export const canPrintKind = (file: ChartFile, kinds: readonly string[]): boolean =>
   kindsOfFile(file)?.some(kind => kinds.includes(kind)) ?? true
 
-/** Whether a template can change the values for later ones, so that it has to run whatever it prints. */
+/** Checks whether a template can mutate .Values. Such a template affects later templates, so it must always run. */
 export const canChangeValues = memoizeByObject(
   (file: ChartFile): boolean => isTemplate(file) && /\b(?:set|unset|merge\w*) +\(?\$?\.Values\b/.test(file.text()),
 )

@@ -1,4 +1,4 @@
-/** Guesses which files have values for a chart, such as values-prod.yaml or ci/rbac.yaml. No file says so. */
+/** Guesses which files are values files of a chart, such as values-prod.yaml or ci/rbac.yaml. Nothing declares this. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
@@ -6,34 +6,39 @@ import type { Chart } from '../../helm/chart.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { parseStream } from '../../yaml/stream.ts'
-import { foldersAround } from '../gitops/repository.ts'
+import { listAncestorFolders } from '../gitops/repository.ts'
 import { isKustomization } from '../kustomize/kustomization.ts'
 import type { Project } from '../project.ts'
 
-/** Whether a file has values for a chart. In the chart's folder, one key of the chart is enough. Outside of all charts, most keys must be. */
+/**
+ * Guesses whether a file is a values file of a chart. Inside the chart's folder, the chart must read at least one of
+ * its top-level keys. Outside all charts, it must read more than half.
+ */
 export function isValuesFileOf(chart: Chart, file: ChartFile, { charts }: Project): boolean {
   const { path } = file
   if (!/\.ya?ml$/.test(path) || charts.isOfChart(path) || isKustomization(path)) return false
-  const chartAround = foldersAround(path).find(folder => charts.folders.has(folder))
+  const chartAround = listAncestorFolders(path).find(folder => charts.folders.has(folder))
   if (chartAround === undefined) return findShareOfKeys(chart, file) > 1 / 2
   return chartAround === chart.folder && findShareOfKeys(chart, file) > 0
 }
 
-/** The share of a file's top-level keys that a chart reads, from 0 to 1. It is 0 for a manifest. */
+/** Returns the fraction of a file's top-level keys that a chart reads, or 0 for a manifest. */
 export function findShareOfKeys(chart: Chart, file: ChartFile): number {
   const keys = mayBeValues(file.text()) ? listTopKeys(file) : []
   if (keys.length === 0 || (keys.includes('apiVersion') && keys.includes('kind'))) return 0
   return keys.filter(key => listChartKeys(chart).has(key)).length / keys.length
 }
 
-/** A repository can have thousands of manifests, which need not be parsed to tell that they are not values. */
+/** Rules out manifests without parsing them, because a repository can have thousands. */
 const mayBeValues = prefilter((text: string) => !(/^apiVersion:/m.test(text) && /^kind:/m.test(text)))
 
 const listTopKeys = memoizeByObject((file: ChartFile): string[] =>
   parseStream(file.text()).documents.flatMap(({ document }) => createReader(document.root, []).keys()),
 )
 
-/** A chart can read a key that its values.yaml lacks. */
+/**
+ * Lists a chart's top-level value keys. Templates are searched too, because they can read keys that values.yaml lacks.
+ */
 const listChartKeys = memoizeByObject((chart: Chart): ReadonlySet<string> => {
   const files = [...chart.loaded.files]
   const declared = files.flatMap(([path, file]) => (path === 'values.yaml' ? listTopKeys(file) : []))

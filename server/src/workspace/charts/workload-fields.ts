@@ -1,6 +1,6 @@
 /**
- * Most of a workload is arguments, probes and the like, which no answer reads. This is a heuristic: a template is not YAML, so
- * the indentation of its lines has to tell which field they are in.
+ * Finds the workload field that each template line belongs to, so that changes to arguments, probes and other fields
+ * that no query reads can be ignored. A template is not valid YAML, so this is a heuristic based on indentation.
  */
 
 import { memoizeByObject } from '../../base/memoize.ts'
@@ -10,7 +10,10 @@ import type { Span } from '../../yaml/tree.ts'
 
 const KEYS_ABOVE_POD_FIELDS = /^(?:spec|template|metadata|jobTemplate|containers|initContainers|volumes)$/
 
-/** Any other key counts as read, because a helper can print the labels or the ports without the key above them. */
+/**
+ * The fields that no query reads. This is a denylist, because a helper can print labels or ports without their parent
+ * key.
+ */
 const NEVER_READ = new Set([
   ...['annotations', 'replicas', 'strategy', 'updateStrategy', 'revisionHistoryLimit', 'minReadySeconds', 'schedule'],
   ...['affinity', 'nodeSelector', 'tolerations', 'topologySpreadConstraints', 'priorityClassName', 'imagePullSecrets'],
@@ -40,11 +43,11 @@ const NEVER_READ = new Set([
 /** A line that only has a condition, a loop or an assignment, and so prints nothing. */
 const CODE_LINE = /^\s*(?:\{\{-?\s*(?:if|else|with|range|end|\$\w+ :?=).*\}\}\s*)?$/
 
-/** Whether a part of the template of a workload can be in a field that an answer reads. */
+/** Checks whether a span of a workload template may be in a field that a query reads. */
 export const isAtReadField = (template: ChartFile, span: Span): boolean =>
   listFieldsAt(template, span).some(field => field === undefined || !NEVER_READ.has(field))
 
-/** The field of each line of a span. undefined for a line that is in none yet. */
+/** Returns the field of each line in a span, or undefined for a line outside any field. */
 export function listFieldsAt(template: ChartFile, { start, end }: Span): (string | undefined)[] {
   const { lineStarts, fields } = analyzeLines(template)
   const text = template.text().slice(start, end)
@@ -59,17 +62,20 @@ const analyzeLines = memoizeByObject((template: ChartFile) => {
   return { lineStarts, fields: findFields(lines) }
 })
 
-/** A condition counts for the next line that prints something. */
+/**
+ * Determines the field of each line. A line with only template logic gets the field of the next line that prints
+ * something.
+ */
 function findFields(lines: readonly string[]): (string | undefined)[] {
   const fields: (string | undefined)[] = []
-  /** The keys around the current line. `field` is the outermost one that is not only on the way to the pod. */
+  /** The stack of enclosing keys. `field` is the outermost key that is not in `KEYS_ABOVE_POD_FIELDS`. */
   const open: { depth: number; field: string | undefined }[] = []
   for (const [number, line] of lines.entries()) {
     if (CODE_LINE.test(line)) continue
     const [, indent = '', key] = /^([ -]*)(?:([\w./-]+):(?:\s|$))?/.exec(line) ?? []
-    // The items of a list can be as far left as its key.
+    // List items can have the same indentation as their parent key.
     const depth = key === undefined ? Number(/indent (\d+)/.exec(line)?.[1] ?? indent.length) + 1 : indent.length
-    const around = key === undefined ? open.findLast(outer => outer.depth < depth) : closeUpTo(open, depth)
+    const around = key === undefined ? open.findLast(outer => outer.depth < depth) : popToDepth(open, depth)
     const field = around?.field ?? (key === undefined || KEYS_ABOVE_POD_FIELDS.test(key) ? undefined : key)
     if (key !== undefined) open.push({ depth, field })
     while (fields.length <= number) fields.push(field)
@@ -77,8 +83,8 @@ function findFields(lines: readonly string[]): (string | undefined)[] {
   return fields
 }
 
-/** Returns the key that stays open. */
-function closeUpTo<Key extends { depth: number }>(open: Key[], depth: number): Key | undefined {
+/** Pops the keys at `depth` or deeper, and returns the enclosing key that remains. */
+function popToDepth<Key extends { depth: number }>(open: Key[], depth: number): Key | undefined {
   while ((open.at(-1)?.depth ?? -1) >= depth) open.pop()
   return open.at(-1)
 }

@@ -1,4 +1,4 @@
-/** Where the objects of Flux and Argo CD get their files from. */
+/** Reads the source addresses from which Flux and Argo CD objects fetch their files. */
 
 import type { RemoteSource } from '../../api/download.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -8,17 +8,17 @@ import { deployerKindOf, readSpec, structAt } from './kinds.ts'
 import { withNestedGenerators } from './repository.ts'
 
 export interface SourceAddress {
-  /** A URL, or the kind and name of a source of Flux. */
+  /** A URL, or the kind and name of a Flux source. */
   address: string
   /** For Git: the branch, tag or commit. "" is the default branch. A chart's version is an input of its gap instead. */
   revision: string
   /** Set if the revision can be downloaded. */
   remote?: RemoteSource | undefined
-  /** It names a source of Flux, which has an address of its own. */
+  /** True if `address` names a Flux source object, which has its own address. */
   isReference?: boolean
 }
 
-/** Empty for other objects. */
+/** Lists the sources that a Flux or Argo CD object refers to. Returns an empty list for other objects. */
 export function listSourceAddresses(object: KubernetesObject): SourceAddress[] {
   const spec = readSpec(object)
   if (object.apiVersion?.startsWith('source.toolkit.fluxcd.io/')) return listOfFluxSource(object, spec)

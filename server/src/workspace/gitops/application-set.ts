@@ -1,4 +1,4 @@
-/** ApplicationSets of Argo CD 3.1: applicationset/generators and applicationset/utils. */
+/** Expands ApplicationSets as Argo CD 3.1 does (applicationset/generators and applicationset/utils). */
 
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -26,11 +26,13 @@ import { joinPath, literalPathPart } from './repository.ts'
 interface ApplicationSetContext extends Reading {
   object: KubernetesObject
   isGo: boolean
-  /** Generators add what they take for granted. */
+  /** Collects the assumptions that generators make. */
   assumptions: Set<string>
 }
 
-/** The Applications of each generator. A generator that cannot be computed from the files is a gap. */
+/**
+ * Expands an ApplicationSet into its Applications. A generator that cannot be computed from the files becomes a gap.
+ */
 export function readApplicationSet(object: KubernetesObject, reading: Reading): Application[] {
   const spec = readSpec(object)
   const set = { object, isGo: spec.bool('goTemplate') === true, assumptions: new Set<string>(), ...reading }
@@ -59,13 +61,13 @@ function toGeneratorGap({ object, budget }: ApplicationSetContext, index: number
   return toGapApplication({ object, title: `${title} ${index}`, cluster: '' }, gap)
 }
 
-/** The Application that the template of the set gives for one set of parameters. */
+/** Renders the ApplicationSet's template into an Application, for one set of parameters. */
 function fillInTemplate(parameters: Dict, set: ApplicationSetContext) {
   const { object } = set
   const texts: string[] = []
   spendSteps(INPUT_LIMITS.chart.steps / INPUT_LIMITS.applications / 2)
   const template = nodeAt(object.root, ['spec', 'template']) ?? failRendering('it has no template')
-  const value = fillIn(template, parameters, set, texts)
+  const value = substituteParameters(template, parameters, set, texts)
   const withEntry = (outer: Node | undefined, old: Node | undefined, value: Node) =>
     outer?.type === 'mapping'
       ? { ...outer, entries: outer.entries.map(entry => (entry.value === old ? { ...entry, value } : entry)) }
@@ -81,10 +83,10 @@ function fillInTemplate(parameters: Dict, set: ApplicationSetContext) {
 }
 
 /**
- * Replaces the parameters in a part of the template. Argo CD treats each string as a template of its own. The results
- * are appended to `texts`, which tells later whether they have changed.
+ * Substitutes parameters in a node of the template. Argo CD renders each string as a separate template. The rendered
+ * strings are appended to `texts`, which serves as a cache key.
  */
-function fillIn(node: Node, parameters: Dict, set: ApplicationSetContext, texts: string[] = []): Node {
+function substituteParameters(node: Node, parameters: Dict, set: ApplicationSetContext, texts: string[] = []): Node {
   const { isGo } = set
   const flat = new Map(isGo ? [] : flattenParameters(parameters, ''))
   return replaceScalars(node, old => {
@@ -110,7 +112,7 @@ function runGoTemplate(text: string, parameters: Dict): string {
   return executeTemplate({ body, source: NOWHERE }, parameters, { find: () => undefined, depth: 0 }).text
 }
 
-/** Without "goTemplate", the parameters are named "cluster.name" and "path[0]". */
+/** Flattens nested parameters into dotted names such as "cluster.name", which templates use without "goTemplate". */
 function flattenParameters(value: Value, name: string): [string, string][] {
   spendSteps(1)
   if (!isDict(value) && !isList(value)) return [[name, String(value ?? '')]]
@@ -119,7 +121,7 @@ function flattenParameters(value: Value, name: string): [string, string][] {
   )
 }
 
-/** The parameters of each Application. */
+/** Runs a generator, and returns one set of parameters per Application. */
 function generateParameters(node: Node, set: ApplicationSetContext): Dict[] {
   const generator = createReader(node, [])
   const keys = (nodeToHelmValue(node, () => NOWHERE) as Dict | null)?.keys?.() ?? []
@@ -137,22 +139,22 @@ function generateParameters(node: Node, set: ApplicationSetContext): Dict[] {
   return generateMatrix(settings, set)
 }
 
-/** Each combination of the parameters of two generators. */
+/** Runs the "matrix" generator, which returns every combination of the parameters of two generators. */
 function generateMatrix(matrix: StructReader, set: ApplicationSetContext): Dict[] {
   const [first, second] = matrix.items('generators')
   if (!first || !second) failRendering('a matrix needs two generators')
   // The second generator can use the parameters of the first.
   return generateParameters(first.node, set).flatMap(outer => {
     const isPlain = createReader(second.node, []).given('list') && !set.isGo
-    const inner = generateParameters(isPlain ? second.node : fillIn(second.node, outer, set), set)
+    const inner = generateParameters(isPlain ? second.node : substituteParameters(second.node, outer, set), set)
     spendSteps(100 * inner.length)
     return inner.map(parameters => mergeValueLayers(parameters, outer))
   })
 }
 
 /**
- * The parameters of the generator "clusters". The clusters are registered in Argo CD, and are in no file. Each gets the
- * same applications, so one that matches is assumed.
+ * Runs the "clusters" generator by assuming one matching cluster. The real clusters are registered in Argo CD rather
+ * than in files, and all get the same applications.
  */
 function assumeCluster(clusters: StructReader, set: ApplicationSetContext): Dict {
   set.assumptions.add('one cluster for each ApplicationSet with the generator "clusters"')
@@ -171,8 +173,8 @@ function assumeCluster(clusters: StructReader, set: ApplicationSetContext): Dict
 }
 
 /**
- * The parameters of the generator "merge". The later generators override those parameters of the first one that have
- * the same values for the keys.
+ * Runs the "merge" generator. Parameter sets from later generators override the first generator's sets with the same
+ * values for mergeKeys.
  */
 function mergeGenerators(merge: StructReader, set: ApplicationSetContext): Dict[] {
   const [base = [], ...overrides] = merge.items('generators').map(({ node }) => generateParameters(node, set))
@@ -188,7 +190,10 @@ function mergeGenerators(merge: StructReader, set: ApplicationSetContext): Dict[
 
 const filterDicts = (value: Value): Dict[] => (isList(value) ? value.map(item => item.value) : [value]).filter(isDict)
 
-/** The generator "git" gives parameters for each folder that matches, or for each object in the files that match. */
+/**
+ * Runs the "git" generator, which returns parameters for each matching folder, or for each object in the matching
+ * files.
+ */
 function generateFromGit(git: StructReader, set: ApplicationSetContext): Dict[] {
   const isFiles = git.items('files').length > 0
   const { root, paths } = findGitPaths(git, isFiles, set)
@@ -257,7 +262,7 @@ function describePath(path: string, isFile: boolean, git: StructReader, { isGo }
 /** Adds the "values" of a generator, which are templates over its other parameters. */
 function withGeneratorValues(parameters: Dict, generator: StructReader, set: ApplicationSetContext): Dict {
   const values = Array.from(generator.textMap('values'), ([key, text]) => {
-    const filled = fillIn(createScalarNode(text), parameters, set)
+    const filled = substituteParameters(createScalarNode(text), parameters, set)
     return [key, filled.type === 'scalar' ? filled.text : ''] as const
   })
   return values.length > 0

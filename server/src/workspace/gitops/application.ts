@@ -1,4 +1,7 @@
-/** What Flux and Argo CD have in common: an application builds one folder, and applies the result to one cluster. */
+/**
+ * The model shared by Flux and Argo CD: an application builds one folder or chart, and applies the result to one
+ * cluster.
+ */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { Reuse } from '../../base/reuse.ts'
@@ -26,37 +29,37 @@ import type { Repository } from './repository.ts'
 export interface Application {
   /** The Kustomization, HelmRelease, Application or ApplicationSet. */
   object: KubernetesObject
-  /** "HelmRelease shop/db". A cluster has one application with each title. */
+  /** For example "HelmRelease shop/db". Unique within a cluster. */
   title: string
-  /** The cluster that it applies to; "" for the cluster that contains its own object. */
+  /** The destination cluster, or "" for the cluster that contains `object`. */
   cluster: string
-  /** Absent for a gap, and for a chart from a server. */
+  /** The folder to build. Absent for a gap and for a remote chart. */
   folder?: string
-  /** The folder at which the paths of its source start. */
+  /** The repository root that the source's paths are relative to. */
   root?: string | undefined
-  /** The ConfigMaps and Secrets that it reads: "Secret shop/values". */
+  /** The titles of the ConfigMaps, Secrets and Flux sources that the application reads: "Secret shop/values". */
   needs?: readonly string[]
-  /** Its objects before variables are substituted. They can contain what it needs. */
+  /** Builds the objects without substituting variables. They can include a ConfigMap or Secret listed in `needs`. */
   prepare?(context: Context): Task<Applied>
   apply(context: Context): Task<Applied>
   gap?: Gap
-  /** Reads it again once the objects that it needs are known, such as the source of its chart. Before that, it is a gap. */
+  /** Resolves the application once its dependencies, such as the chart's source, are known. Until then it is a gap. */
   resolve?(context: Context): Application
-  /** All of its objects come from charts that were downloaded. */
+  /** True if all its objects come from downloaded sources. */
   isDownloaded?: boolean
-  /** What the generator that has made it takes for granted. */
+  /** The assumptions of the ApplicationSet generator that produced the application. */
   assumptions?: readonly string[]
 }
 
 export interface Applied extends Build {
-  /** The paths of the files that it reads. */
+  /** The paths of the files that the application reads. */
   files: readonly string[]
-  /** The paths in its folder that it excludes. */
+  /** The paths that the application excludes from its folder. */
   excluded?: readonly string[]
   releases?: readonly ReleaseApis[]
 }
 
-/** What is needed to read the applications of an object. */
+/** The context for reading the applications that an object defines. */
 export interface Reading {
   project: Project
   repository: Repository
@@ -66,10 +69,10 @@ export interface Reading {
 
 export interface Context extends Reading {
   kubernetesVersion: string
-  /** Those of the cluster's CRDs that the charts of this application ask for. */
+  /** The APIs that the cluster's CRDs define, in the groups that this application's charts look up. */
   apis?: readonly string[]
   build(kustomization: Kustomization): Task<Build>
-  /** Keeps the results of this application between edits. */
+  /** Caches this application's results across edits. */
   reuse: Reuse
   /** Looks up an object of the cluster by its title, such as "Secret shop/values". */
   find(title: string): KubernetesObject | undefined
@@ -84,8 +87,8 @@ export const formatDeployerTitle = (object: KubernetesObject): string =>
   formatApplicationTitle(object.kind ?? '', readObjectName(object))
 
 /**
- * The scope of a chart or another repository that an object installs. It is taken to stay in its destination, or without one
- * in the namespace of that object.
+ * Returns the gap scope of a remote chart or repository. Its objects are assumed to stay in the destination namespace,
+ * or else in the installer's namespace.
  */
 export function scopeOfInstallation(destination: string, installer: KubernetesObject): GapScope {
   const { namespace } = readObjectName(installer)
@@ -93,7 +96,10 @@ export function scopeOfInstallation(destination: string, installer: KubernetesOb
   return { namespaces: { type: 'nearby', names: [namespace] } }
 }
 
-/** An application whose objects are not known. Variables in the reason are shown as an ellipsis. */
+/**
+ * Creates an application that only consists of a gap, because its objects are unknown. Variables in the reason are
+ * shown as an ellipsis.
+ */
 export function toGapApplication(
   application: Pick<Application, 'object' | 'title' | 'cluster'>,
   { reason, ...rest }: Gap,
@@ -112,13 +118,14 @@ export interface Edit extends Pick<Kustomization, 'namespace' | 'prefix' | 'suff
   /** The struct with "patches". */
   patches: StructReader
   object: KubernetesObject
-  /** The kustomization is only built again if its files or one of these have changed. */
+  /** Cache dependencies. The kustomization is only rebuilt if they or its files change. */
   inputs: readonly unknown[]
 }
 
 /**
- * Flux and Argo CD both write their settings into the kustomization of the folder, instead of wrapping it in another one. So
- * their namespace replaces its own, and their patches run after its own.
+ * Builds a folder's kustomization with an application's settings merged in. Flux and Argo CD both edit the
+ * kustomization instead of wrapping it, so their namespace replaces its namespace, and their patches run after its
+ * patches.
  */
 export function buildEditedKustomization(
   folder: string,
@@ -149,17 +156,17 @@ export function buildEditedKustomization(
 
 interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
   object: KubernetesObject
-  /** The path of its own values, also if it has none. */
+  /** The path of the inline values in `object`, even if that field is absent. */
   valuesPath: Path
   title: string
-  /** The titles of the values that are missing or encrypted. They can change, add and remove any object. */
+  /** The titles of missing or encrypted values sources. Their values can change, add or remove any object. */
   unknown: readonly string[]
-  /** The titles of the sources whose one value is a placeholder. */
+  /** The titles of the sources that set a single unknown value, which is rendered as a placeholder. */
   unknownTexts?: readonly string[]
-  /** What a diff can still compare of the unknown values. */
+  /** The data that a diff compares to detect changes to the unknown values. */
   unknownInputs?: readonly GapInput[]
   assumed?: readonly string[]
-  /** The release is only rendered again if its files or one of these have changed. */
+  /** Cache dependencies. The release is only rendered again if they or its files change. */
   inputs: readonly unknown[]
 }
 
@@ -197,7 +204,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
         scope,
         inputs: [...unknownInputs, ...inputsOfValues(release.values)],
       })
-      // A placeholder adds no object. But if a policy has one, a diff has to compare its source.
+      // A placeholder cannot add objects. But if it ends up in a policy, a diff needs a gap to compare its source.
       const printedTexts = unknownTexts.length > 0 && resources.some(isPolicyWithPlaceholder) ? unknownTexts : []
       const missing = [
         ...unknown.map(source => toValuesGap(source, scopeOfDestination(release.namespace))),

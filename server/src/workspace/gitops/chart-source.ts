@@ -1,4 +1,4 @@
-/** Finds the server of a HelmRelease's chart: Flux 2.7, source-controller. */
+/** Resolves where a HelmRelease's chart is published, as the source-controller of Flux 2.7 does. */
 
 import type { RemoteChart, RemoteRepository } from '../../api/download.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/remote-chart.ts'
@@ -12,7 +12,7 @@ import type { SourceReference } from './repository.ts'
 
 export type FindSource = (reference: SourceReference) => KubernetesObject | undefined
 
-/** The title of the object that a HelmRelease or a HelmChart refers to: "HelmRepository flux-system/podinfo". */
+/** Reads a reference to a Flux source. Its key is the source's title: "HelmRepository flux-system/podinfo". */
 export function readSourceReference(reference: StructReader, owner: KubernetesObject): SourceReference {
   const [kind, name] = [reference.text('kind'), reference.text('name')]
   const namespace = reference.text('namespace') || readObjectName(owner).namespace
@@ -26,9 +26,9 @@ export function readChartReference(release: KubernetesObject): SourceReference {
 }
 
 export interface ChartSource {
-  /** In a repository, `template` has the path of the chart. */
+  /** For a Git repository, `template` has the chart's path. */
   remote: RemoteChart | RemoteRepository | undefined
-  /** The files of the chart that replace its values.yaml are named in this struct. */
+  /** The spec that names the chart, and the files that replace its values.yaml. */
   template: StructReader
 }
 
@@ -50,8 +50,8 @@ export function findChartSource(release: KubernetesObject, find: FindSource): Ch
 }
 
 /**
- * The chart that an OCIRepository points to. A digest wins over a range, and a range over a tag. Renovate appends the
- * digest to the tag.
+ * Reads the chart that an OCIRepository points to. The precedence is digest, semver range, tag. A digest can also be
+ * appended to the tag, as Renovate does.
  */
 function readOciArtifact(repository: KubernetesObject): RemoteChart | undefined {
   const spec = readSpec(repository)

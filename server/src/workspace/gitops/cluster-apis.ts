@@ -1,4 +1,7 @@
-/** Gives the charts of a cluster the APIs of its own CRDs. Flux and Argo CD render a chart against the running cluster. */
+/**
+ * Adds the APIs of a cluster's CRDs to the .Capabilities of its charts, because Flux and Argo CD render charts against
+ * the live cluster.
+ */
 
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -6,7 +9,7 @@ import { groupOfApi, listApisOfCrd } from '../charts/apis.ts'
 import type { Applied } from './application.ts'
 import type { Part } from './follow.ts'
 
-/** Applies each part again whose charts have asked for an API that a CRD of the same cluster defines. */
+/** Renders a part again if its charts looked up an API that a CRD in the same cluster defines. */
 export function withApisOfCluster(parts: readonly Part[]): Task<Part[]> {
   const active = parts.flatMap(({ applied, optional }) => (optional === undefined ? applied : []))
   const apisOfGroup = memoize((group: string) => new Set(active.flatMap(applied => listDefinedApis(applied, group))))

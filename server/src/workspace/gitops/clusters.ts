@@ -4,23 +4,32 @@ import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { findCompatibleSets } from '../target-selection/conflicts.ts'
 import { listPartResources, type Part } from './follow.ts'
-import { foldersAround, isInsideFolder } from './repository.ts'
+import { isInsideFolder, listAncestorFolders } from './repository.ts'
 import type { Start } from './starts.ts'
 
-/** An entry point with all applications that it reaches. */
+/** A start (a file, folder or chart with applications), with all applications that it reaches. */
 export interface Entry {
   start: Start
   path: string
   parts: readonly Part[]
   /** The files that its applications read. */
   reached: ReadonlySet<string>
-  /** The root folder of its repository. undefined if all its paths are in other repositories: it is then only a gap of the others. */
+  /**
+   * The root folder of the entry's repository. Undefined if all its sources are in other repositories, so that it only
+   * adds gaps to other entries.
+   */
   root: string | undefined
-  /** It is certainly a whole cluster: it applies itself and other applications, or the user has named it. */
+  /**
+   * True if the entry is certainly a whole cluster: it applies itself and other applications, or the user configured
+   * it.
+   */
   isCluster: boolean
-  /** Its applications apply no further ones. */
+  /** True if its applications create no nested applications. */
   isLeaf: boolean
-  /** Flux applies it. A cluster of Flux has one root, while people add Applications to Argo CD one by one. */
+  /**
+   * True if only Flux applies the entry. A Flux cluster has a single root, while Argo CD Applications can be added one
+   * by one.
+   */
   isFlux: boolean
 }
 
@@ -31,7 +40,10 @@ export interface Group {
 
 const toGroup = (entry: Entry): Group => ({ path: entry.path, entries: [entry] })
 
-/** Without the ApplicationSets that cannot be computed, a cluster would lack their gaps. */
+/**
+ * Checks whether a group has an ApplicationSet that cannot be expanded. A cluster must include such a group to get its
+ * gap.
+ */
 const hasUnknownGenerator = ({ entries }: Group): boolean =>
   entries.some(({ parts }) =>
     parts.some(
@@ -40,7 +52,7 @@ const hasUnknownGenerator = ({ entries }: Group): boolean =>
     ),
   )
 
-/** `unused`: the single files of applications that a cluster which applies itself does not reach, or that a kustomization or an Application leaves out. */
+/** The entries, split into clusters and unused applications (see `isUnused`). */
 interface Grouping {
   groups: Group[]
   /** Applications that are probably not applied anywhere. They count as disabled. */
@@ -49,11 +61,11 @@ interface Grouping {
 
 /**
  * Decides which entries run in the same cluster. Entries are only combined within one repository, because a workspace
- * can contain several. Those that an Application excludes are returned as unused.
+ * can contain several. Entries whose files an Application excludes are returned as unused.
  */
 export function* groupEntries(entries: readonly Entry[]): Task<Grouping> {
   const excluded = new Set(entries.flatMap(({ parts }) => parts.flatMap(({ applied }) => applied.excluded ?? [])))
-  // The first Application often excludes its own file from the folder that it applies, so only a leaf counts as retired.
+  // A root Application often excludes its own file from the folder that it applies, so only a leaf counts as retired.
   const isRetired = ({ start, isLeaf }: Entry) => isLeaf && start.files.every(path => excluded.has(path))
   const activeEntries = entries.filter(entry => !isRetired(entry))
   const foreignGroups = activeEntries.filter(({ root, isFlux }) => root === undefined && !isFlux).map(toGroup)
@@ -69,8 +81,8 @@ export function* groupEntries(entries: readonly Entry[]): Task<Grouping> {
 }
 
 /**
- * Groups the entries of one repository into clusters. `foreignGroups` only have applications of other repositories, and
- * so only gaps.
+ * Groups the entries of one repository into clusters. `foreignGroups` only point to other repositories, so they
+ * contribute nothing but gaps.
  */
 function* groupRepository(entries: readonly Entry[], foreignGroups: readonly Group[]): Task<Grouping> {
   const clusters = entries.filter(({ isCluster }) => isCluster)
@@ -81,7 +93,8 @@ function* groupRepository(entries: readonly Entry[], foreignGroups: readonly Gro
   const clusterGroups = yield* mapTask(clusters, cluster => withCompatibleGroups(toGroup(cluster), joinableGroups))
   const isInCluster = ({ entries: [firstEntry] }: Group) =>
     clusterGroups.some(group => firstEntry && group.entries.includes(firstEntry))
-  // If an application applies others, one that it does not reach is likely a leftover, unless its objects can be anywhere.
+  // With an app of apps, an unreached foreign application is likely a leftover. Keep it only if it is an ApplicationSet
+  // that cannot be expanded.
   const findForeignGroups = (group: Group) =>
     foreignGroups.filter(
       foreign => clusters.length === 0 && (group.entries.every(({ isLeaf }) => isLeaf) || hasUnknownGenerator(foreign)),
@@ -93,7 +106,10 @@ function* groupRepository(entries: readonly Entry[], foreignGroups: readonly Gro
   return { groups: [...clusterGroups, ...furtherGroups], unused: unused.map(toGroup) }
 }
 
-/** A single file with applications is unused if no cluster of its repository reaches it, or if a kustomization leaves it out. */
+/**
+ * Checks whether an entry is a single file of leaf applications that is probably not applied: the repository's clusters
+ * do not reach it, or a kustomization omits it.
+ */
 function isUnused(entry: Entry, entries: readonly Entry[], clusters: readonly Entry[]): boolean {
   if (entry.isCluster || !entry.isLeaf || entry.start.files.length !== 1) return false
   if (clusters.length > 0 && !clusters.some(cluster => isInSiblingFolder(entry, cluster))) return true
@@ -101,15 +117,15 @@ function isUnused(entry: Entry, entries: readonly Entry[], clusters: readonly En
 }
 
 /**
- * An entry next to a cluster can be another cluster: of "clusters/dev" and "clusters/prod", only one may have the files that
- * apply it.
+ * Checks whether an entry is next to a cluster's folder, and may thus be another cluster. For example, "clusters/prod"
+ * may have bootstrap files while "clusters/dev" has none.
  */
 function isInSiblingFolder(entry: Entry, { path, root = '' }: Entry): boolean {
-  const [parent = ''] = foldersAround(path)
+  const [parent = ''] = listAncestorFolders(path)
   return parent.length > root.length && isInsideFolder(entry.path, parent)
 }
 
-/** The sets of groups that define no common object. The first one has the first group. */
+/** Finds up to `most` sets of groups without conflicting objects. The first set contains the first group. */
 function* findCompatibleGroups(groups: readonly Group[], most: number): Task<Group[][]> {
   const units = groups.map(group => ({
     group,
@@ -125,7 +141,7 @@ const findLargest = (groups: readonly Group[]) => groups.toSorted((a, b) => coun
 
 const listEntries = (groups: readonly Group[]): Entry[] => [...new Set(groups.flatMap(({ entries }) => entries))]
 
-/** Adds the groups that define no object of this one. The result is named after its largest part. */
+/** Merges a group with the `others` that do not conflict with it. The result is named after its largest member. */
 function* withCompatibleGroups(group: Group, others: readonly Group[]): Task<Group> {
   const [set = []] = others.length > 0 ? yield* findCompatibleGroups([group, ...others], 1) : [[group]]
   return {
@@ -144,7 +160,8 @@ function* mergeByFolder(groups: readonly Group[], depth = 0): Task<Group[]> {
   const sets = yield* findCompatibleGroups(parts, parts.length)
   const unnamed = new Set(parts)
   return sets.flatMap(set => {
-    // A set is named after the largest group that tells it from the other sets, or after the folder if it is the only set.
+    // Name a set after the largest group that distinguishes it from the other sets, or after the folder if it is the
+    // only set.
     const added = set.filter(group => unnamed.delete(group))
     const distinguishing = added.filter(group => !sets.every(otherSet => otherSet.includes(group)))
     const largest = findLargest(distinguishing.length > 0 ? distinguishing : added)

@@ -1,4 +1,4 @@
-/** Finds the objects of Flux and Argo CD that no other one reaches, and makes a target of each cluster that they fill. */
+/** Finds the root Flux and Argo CD objects, and creates a target for each cluster that they deploy to. */
 
 import type { TargetDefinition } from '../../api/target.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -23,7 +23,7 @@ import { findRepository } from './repository.ts'
 import { findChartStarts, findStarts, type Start } from './starts.ts'
 
 interface EntryPoints {
-  /** One for each cluster, and then the applications that a cluster which applies itself does not reach. */
+  /** One target per cluster, followed by disabled targets for unused applications. */
   entryPoints: readonly Target[]
   tools(): Tools
 }
@@ -32,14 +32,15 @@ export interface EntrySettings {
   definitions: readonly TargetDefinition[] | undefined
   /** "1.34" */
   kubernetesVersion: string
-  /** A token that stays the same object as long as no object is added, removed or renamed. */
+  /** A cache token that is replaced when an object is added, removed or renamed. */
   structure: object
 }
 
 /**
- * Finds the clusters that Flux or Argo CD make of the repository. A start is a file, folder or chart with a Kustomization or
- * Application. Following it to everything that it applies gives an entry, and the entries that can run together are one
- * entry point. `written` has the files before variables are substituted, and `reuse` keeps the results of the last edit.
+ * Finds the clusters that Flux or Argo CD deploys from the repository. A start is a file, folder or chart with a
+ * Kustomization or Application. An entry is a start plus everything that it applies, and entries that can share a
+ * cluster form one entry point. `written` has the files before variable substitution, and `reuse` caches results across
+ * edits.
  */
 export function* findEntryPoints(written: Project, settings: EntrySettings, reuse: Reuse): Task<EntryPoints> {
   const { definitions, kubernetesVersion, structure } = settings
@@ -59,7 +60,7 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   )
   if (written.entryFiles().length + chartStarts.length === 0) return { entryPoints: [], tools: getTools }
 
-  // Parsing the files first gives the language server a pause after each.
+  // Parse the files up front, so that the task can yield between them.
   yield* flatMapTask(written.entryFiles(), path => [written.resourcesAt(path)])
   const tools = getTools()
   yield
@@ -71,8 +72,8 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
 }
 
 /**
- * Follows each start to all that it applies. A start whose files another one reaches is part of that one, unless the
- * user has named it.
+ * Follows each start, and returns the outermost entries. A start is dropped if another entry reaches its files, unless
+ * the user configured it.
  */
 function* followOutermostStarts(starts: readonly Start[], tools: Tools, reuse: Reuse): Task<Entry[]> {
   const reaches = (entry: Entry, start: Start) =>
@@ -88,8 +89,8 @@ function* followOutermostStarts(starts: readonly Start[], tools: Tools, reuse: R
 }
 
 /**
- * Summarizes what a start applies. Returns undefined if the start has no Kustomization or Application that is switched
- * on. The first part is the start itself.
+ * Summarizes the parts that a start applies, the first of which is the start itself. Returns undefined if there is no
+ * enabled Kustomization or Application.
  */
 function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | undefined {
   const active = others.filter(
@@ -121,8 +122,8 @@ function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | und
 const ENTRY_KINDS = /^(?:Kustomization|FluxInstance|Application)/
 
 /**
- * One target for each cluster that the applications name. If all name the same one, that is the cluster of the entry
- * point. `names` are those that earlier targets have taken.
+ * Creates one target per destination cluster of a group. If all applications have the same destination, it counts as
+ * the entry point's own cluster. `names` tracks the target names already in use.
  */
 function* toTargets(
   { path, entries }: Group,
@@ -136,7 +137,7 @@ function* toTargets(
   const clusters = groupBy(parts, ({ cluster }) =>
     destinations.size === 1 && destinations.has(cluster) ? '' : cluster,
   )
-  // The start alone says nothing about the cluster in which the tool runs.
+  // Create no target for the cluster that runs Flux or Argo CD if it would only contain the start.
   if (destinations.size > 1 && !destinations.has('')) clusters.delete('')
   const namespace = entries[0]?.start.definition?.namespace
   const isTop = entries.some(({ root, start }) => root === path && !start.definition)
@@ -156,15 +157,15 @@ function* toTargets(
 }
 
 /**
- * Joins the objects that the applications of a cluster apply. An application can apply the objects of the start again,
- * and patch them. Its version then replaces the one of the start.
+ * Merges the objects of a cluster's applications into one target. If an application reapplies an object of the start,
+ * possibly with patches, the application's version wins.
  */
 function joinParts(path: string, parts: readonly Part[], namespace: string | undefined): Target {
   const applied = parts.flatMap(part => (part.application ? listPartResources(part) : []))
   const documents = new Set(applied.flatMap(({ object, optional }) => (optional === undefined ? object.outer : [])))
   const first = parts.flatMap(part => (part.application ? [] : part.applied.resources))
   const seen = new Set<string>()
-  // Several applications can apply the same text.
+  // Remove duplicates, because several applications can apply the same document.
   const resources = [...first.filter(({ object }) => !documents.has(object.outer)), ...applied].filter(resource => {
     const key = resource.object.memo(identifyInCluster) && `${resource.optional} ${identifyWrittenObject(resource)}`
     return !key || (!seen.has(key) && seen.add(key))

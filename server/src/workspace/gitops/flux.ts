@@ -1,4 +1,4 @@
-/** Kustomizations of Flux 2.7: kustomize-controller and pkg/kustomize/kustomize_generator.go. */
+/** Builds Kustomizations as Flux 2.7 does (kustomize-controller and pkg/kustomize/kustomize_generator.go). */
 
 import { parseGitIgnore } from '../../base/git-ignore.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
@@ -26,10 +26,10 @@ import {
 import { readSourceReference } from './chart-source.ts'
 import { readGitRepository } from './git-source.ts'
 import { readSpec, structAt } from './kinds.ts'
-import { foldersAround, joinPath, type Repository, type Source } from './repository.ts'
+import { joinPath, listAncestorFolders, type Repository, type Source } from './repository.ts'
 import { maskNestedVariables, substituteVariables, type Variables } from './substitute.ts'
 
-/** With "kubeConfig", the objects go to another cluster. */
+/** Identifies a remote destination cluster by the name in "kubeConfig". Returns "" for the local cluster. */
 export function findDestinationCluster(spec: StructReader): string {
   const config = structAt(spec, 'kubeConfig')
   return structAt(config, 'secretRef').text('name') || structAt(config, 'configMapRef').text('name')
@@ -40,15 +40,18 @@ export function readFluxKustomization(object: KubernetesObject, repository: Repo
   return readKustomizationSpec(object, spec, structAt(spec, 'sourceRef'), repository)
 }
 
-/** The Flux Operator makes the first Kustomization from "sync", in place of the file that "flux bootstrap" writes. */
+/**
+ * Reads the root Kustomization that the Flux Operator generates from a FluxInstance's "sync". It replaces the file that
+ * "flux bootstrap" writes.
+ */
 export function readFluxInstance(object: KubernetesObject, repository: Repository): Application[] {
   const sync = structAt(readSpec(object), 'sync')
   return sync.given('path') ? [readKustomizationSpec(object, sync, sync.text('url'), repository)] : []
 }
 
 /**
- * Reads a Flux Kustomization as an application. If its source is another repository, the files are only known once that
- * object is applied, because a cluster can patch it.
+ * Reads a Flux Kustomization as an application. A source in another repository is resolved later, after its
+ * GitRepository is applied, because the cluster can patch that object.
  */
 function readKustomizationSpec(
   object: KubernetesObject,
@@ -102,7 +105,7 @@ const listVariableSources = (object: KubernetesObject, spec: StructReader): stri
     .structs('substituteFrom')
     .map(item => formatValuesSourceTitle(item, object))
 
-/** The application that builds the folder of a Kustomization, and then substitutes variables. */
+/** Creates an application that builds a Kustomization's folder and then substitutes variables. */
 function toFolderApplication(object: KubernetesObject, spec: StructReader, artifact: Artifact): Application {
   const { root } = artifact
   const needs = listVariableSources(object, spec)
@@ -121,7 +124,7 @@ function toFolderApplication(object: KubernetesObject, spec: StructReader, artif
   }
 }
 
-/** What a diff compares of a Kustomization whose folder is not in the files. */
+/** Lists the inputs that a diff compares for a Kustomization whose folder is unavailable. */
 function listGapInputs(
   object: KubernetesObject,
   spec: StructReader,
@@ -166,7 +169,7 @@ function buildFolder(
   return buildEditedKustomization(folder, { ...edit, patches: spec, object, inputs: [object, ...components] }, context)
 }
 
-/** These only decide when the objects are applied. */
+/** Fields that only affect when objects are applied, so a diff ignores them. */
 const SCHEDULING_FIELDS = [
   'interval',
   'retryInterval',
@@ -196,13 +199,16 @@ export function withVariables(
   return reuse('substituted', [built, change], () => onceTask(substitute))()
 }
 
-/** An item of "substituteFrom" or "valuesFrom" names an object in the same namespace. */
+/**
+ * Returns the title of the object that an item of "substituteFrom" or "valuesFrom" references. It is in the owner's
+ * namespace.
+ */
 export const formatValuesSourceTitle = (item: StructReader, owner: KubernetesObject): string =>
   formatApplicationTitle(item.text('kind'), { namespace: readObjectName(owner).namespace, name: item.text('name') })
 
 /**
- * The entries of a ConfigMap or Secret. What SOPS has encrypted is a placeholder. So is every value of a Secret: it could
- * otherwise reach an answer or the message of a template, in any encoding.
+ * Reads the entries of a ConfigMap or Secret. SOPS-encrypted values become placeholders. So do all Secret values, which
+ * could otherwise leak in any encoding into an answer or a template's error message.
  */
 export function readConfigData({ root, kind }: KubernetesObject): Map<string, string> {
   const fields = createReader(root, [])
@@ -210,7 +216,10 @@ export function readConfigData({ root, kind }: KubernetesObject): Map<string, st
   return new Map(entries.map(([key, text]) => [key, kind === 'Secret' || text.includes('ENC[') ? PLACEHOLDER : text]))
 }
 
-/** undefined if there are none. A source that is missing or secret makes the set incomplete. */
+/**
+ * Collects the postBuild variables, or returns undefined if there are none. A missing or secret source marks the set as
+ * incomplete.
+ */
 function readVariables(spec: StructReader, sources: readonly (KubernetesObject | undefined)[]): Variables | undefined {
   const read = sources.flatMap(source => (source ? [...source.memo(readConfigData)] : []))
   const variables = [...read, ...structAt(spec, 'postBuild').textMap('substitute')]
@@ -219,7 +228,10 @@ function readVariables(spec: StructReader, sources: readonly (KubernetesObject |
   return values.size === 0 && isComplete ? undefined : { values, isComplete }
 }
 
-/** What Flux takes in without a kustomization: all YAML files, and a subfolder with a kustomization as a whole. */
+/**
+ * Lists the resources of the kustomization that Flux generates for a folder: all YAML files, recursively. A subfolder
+ * with a kustomization is listed as one resource.
+ */
 export function listManifestsBelow(top: string, project: Project, { list }: Repository): string[] {
   const manifests: string[] = []
   const folders = [top]
@@ -236,7 +248,7 @@ export function listManifestsBelow(top: string, project: Project, { list }: Repo
 
 /** Whether Flux leaves a file out of its source. The last matching line of the nearest .sourceignore decides. */
 function isIgnoredByFlux(path: string, { fileAt }: Project): boolean {
-  const verdicts = foldersAround(path).map(folder => {
+  const verdicts = listAncestorFolders(path).map(folder => {
     const file = fileAt(`${toFolderPrefix(folder)}.sourceignore`)
     return file && readIgnorePatterns(file)(path.slice(toFolderPrefix(folder).length))
   })

@@ -1,4 +1,4 @@
-/** Follows the applications among some objects, and those that they apply in turn. */
+/** Follows Flux and Argo CD applications recursively, and collects the objects that they apply. */
 
 import { distinctBy } from '../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -18,24 +18,24 @@ import { isFluxSource } from './kinds.ts'
 import { readApplications } from './read-applications.ts'
 import { isInsideFolder } from './repository.ts'
 
-/** What one application applies, or the objects at which the search starts. */
+/** The objects that one application applies, or the objects at which the traversal starts. */
 export interface Part {
   applied: Applied
-  /** The cluster that gets the objects; "" for that of the start. */
+  /** The destination cluster, or "" for the start's cluster. */
   cluster: string
-  /** The file or folder that has to be enabled first. */
+  /** Set if the part is disabled. Names the file or folder that would have to be enabled. */
   optional?: string | undefined
   application?: Application
-  /** The number of applications that lead to it. */
+  /** The nesting depth of the application, or 0 for the start. */
   depth: number
-  /** Those of the applications that lead to it. They hold for each of its objects. */
+  /** The assumptions inherited from the chain of applications. They apply to each object of the part. */
   assumptions: readonly string[]
-  /** Applies it again in a cluster that also has these APIs. Absent for the start. */
+  /** Rebuilds the part with these additional APIs. Absent for the start. */
   applyWithApis?(apis: readonly string[]): Task<Applied>
 }
 
 export interface Tools extends Omit<Context, 'find' | 'reuse'> {
-  /** What is left of the limits, for all entry points together. */
+  /** The remaining budget, shared by all entry points. */
   room: { applications: number; objects: number }
 }
 
@@ -51,20 +51,23 @@ interface Search {
   objectsByTitle: Map<string, KubernetesObject>
 }
 
-/** Controllers retry until their inputs exist. The same result needs one pass, if applications are applied in this order. */
+/**
+ * The order in which pending applications are applied. Real controllers retry until their inputs exist, and this order
+ * reaches the same result in one pass.
+ */
 const ORDER = {
-  /** It applies the files of the start, and can patch the other applications in them. */
+  /** The application applies the start's files, so it can patch the other applications in them. */
   appliesStart: 0,
   isReady: 1,
-  /** It lacks a ConfigMap or Secret, which can be among its own objects. */
+  /** The application needs a ConfigMap or Secret that may be among its own objects. */
   mayProvideItself: 2,
   lacksInput: 3,
   isDisabled: 4,
 }
 
 /**
- * Applies each application among the objects, and then those that it creates, until none is left. Each gives one part.
- * The first part is the start itself. `reuse` keeps the results of this start between edits.
+ * Applies the applications in `start`, and recursively the applications that they create. Returns one part for the
+ * start, followed by one per application. `reuse` caches the results across edits.
  */
 export function* followApplications(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]> {
   const search: Search = { tools, reuse, parts: [], pending: [], objectsByTitle: new Map() }
@@ -104,7 +107,7 @@ const createContext = ({ tools, reuse, objectsByTitle }: Search, pending: Pendin
   find: title => findGeneratedObject(pending.parent, title) ?? objectsByTitle.get(`${pending.cluster} ${title}`),
 })
 
-/** Records what was applied, and queues the applications among its objects. */
+/** Records a part, and queues the applications among its objects. */
 function* addPart(search: Search, part: Part): Task<void> {
   search.parts.push(part)
   const { applied, cluster, depth } = part
@@ -113,7 +116,7 @@ function* addPart(search: Search, part: Part): Task<void> {
       search.objectsByTitle.set(`${cluster} ${formatDeployerTitle(object)}`, object)
     const applications = readApplications(object, search.tools)
     if (applications.length === 0) continue
-    // An application that applies the start can patch it, so its version replaces the one that is still pending.
+    // An application that applies the start can patch it, so the reapplied object replaces the pending original.
     if (depth === 1 && optional === undefined)
       search.pending = search.pending.filter(
         pending => pending.depth > 1 || pending.application.object.outer !== object.outer,
@@ -145,12 +148,12 @@ function rankApplication({ application, cluster, optional, depth }: PendingAppli
 }
 
 /**
- * Makes the ConfigMaps in an application's own folder available for its variables. A Kustomization often contains the
- * ConfigMap with its own variables. One that has variables itself is not known yet.
+ * Registers the ConfigMaps and Secrets in an application's own folder, because a Kustomization often contains the
+ * source of its own variables. Skips objects that contain variables themselves, because their values are not known yet.
  */
 function* registerOwnData(search: Search, pending: PendingApplication): Task<void> {
   const { prepare } = pending.application
-  if (!prepare || !hasRoom(pending, search.tools)) return
+  if (!prepare || !isWithinLimits(pending, search.tools)) return
   const hasVariables = (object: KubernetesObject) => [...object.memo(readConfigData).values()].join().includes('${')
   for (const { object, optional } of withGeneratedObjects(yield* prepare(createContext(search, pending))))
     if (isConfigMapOrSecret(object) && optional === undefined && !hasVariables(object))
@@ -168,15 +171,18 @@ function isBuiltFrom(path: string, folder: string, { kustomizationAt, filesFor }
 
 const isConfigMapOrSecret = ({ kind }: KubernetesObject): boolean => kind === 'ConfigMap' || kind === 'Secret'
 
-/** Adds the generated ConfigMaps and Secrets whose names have no hash, because only these can be named from outside. */
+/**
+ * Returns the resources plus the generated ConfigMaps and Secrets without a hash suffix. Hashed names cannot be
+ * referenced from outside the build.
+ */
 const withGeneratedObjects = ({ resources, generated = [] }: Applied): Resource[] => [
   ...resources,
   ...generated.filter(({ hash }) => hash === ''),
 ]
 
 /**
- * Looks up a ConfigMap or Secret that a kustomization generates. Only the objects of the same build can refer to a name
- * with a hash. They can use any name that it had.
+ * Looks up a generated ConfigMap or Secret by any name that it had during the build. This is how objects in the same
+ * build reference a hashed name. Returns undefined if the match is ambiguous.
  */
 export function findGeneratedObject({ generated = [] }: Build, title: string): KubernetesObject | undefined {
   const [first, ...others] = generated.filter(
@@ -187,7 +193,7 @@ export function findGeneratedObject({ generated = [] }: Build, title: string): K
   return others.length === 0 ? first?.object : undefined
 }
 
-const hasRoom = ({ depth }: PendingApplication, { room }: Tools): boolean =>
+const isWithinLimits = ({ depth }: PendingApplication, { room }: Tools): boolean =>
   room.applications > 0 && room.objects > 0 && depth <= INPUT_LIMITS.kustomizationDepth
 
 /**
@@ -199,7 +205,7 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
   const onlyGap = (gap: Gap) =>
     context.reuse('gap', [...identityOfGap(gap), object.outer], () => ({ resources: [], files: [], gaps: [gap] }))
   if (gap) return onlyGap(gap.scope.namespaces.type === 'target' ? placeNear(gap, listNamespaces(pending.parent)) : gap)
-  if (!hasRoom(pending, tools)) {
+  if (!isWithinLimits(pending, tools)) {
     const reason = `the objects of ${title} (too many to follow)`
     return onlyGap({ id: `limit ${title}`, reason, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES, object })
   }
@@ -208,7 +214,7 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
   tools.room.objects -= applied.resources.length
   const { changedBy } = object
   if (changedBy === undefined) return withPlacedGaps(applied)
-  // An unknown change of an application can change all that it applies.
+  // An unknown change to an application can affect every object that it applies.
   return context.reuse('changed', [applied, changedBy], () => {
     const reason = `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`
     const resources = applied.resources.map(resource => withUnknownChange(resource, changedBy))
@@ -227,13 +233,19 @@ const listNamespaces = memoizeByObject(({ resources }: Applied): string[] => [
   ...new Set(resources.map(({ object }) => readObjectName(object)[object.kind === 'Namespace' ? 'name' : 'namespace'])),
 ])
 
-/** A gap of one application only concerns the namespaces of that application, and not the whole cluster of the entry point. */
+/**
+ * Narrows an application's gaps to the namespaces of its own objects, so that they do not cover the entry point's whole
+ * cluster.
+ */
 export const withPlacedGaps = memoizeByObject((applied: Applied): Applied => {
   const gaps = applied.gaps.map(gap => placeNear(gap, listNamespaces(applied)))
   return gaps.length === 0 ? applied : { ...applied, gaps }
 })
 
-/** The resources of a part with its assumptions. They are all disabled if its application is. */
+/**
+ * Returns a part's resources with its assumptions attached. They are all marked as disabled if the application is
+ * disabled.
+ */
 export function listPartResources({ applied, optional, assumptions }: Part): readonly Resource[] {
   const resources = optional === undefined ? applied.resources : markAsOptional(applied)(optional)
   return assumptions.length === 0 ? resources : resources.map(resource => withAssumptions(resource, assumptions))

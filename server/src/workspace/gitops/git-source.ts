@@ -1,4 +1,4 @@
-/** The Git sources that can be downloaded: those at a tag or commit, which does not move. */
+/** Reads the Git sources that can be downloaded, which are the sources pinned to a tag or commit. */
 
 import type { RemoteRepository } from '../../api/download.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -14,8 +14,8 @@ const toRemoteRepository = (url: string, revision: string): RemoteRepository | u
     : { type: 'git', url, revision }
 
 /**
- * Reads a GitRepository of Flux 2.7. A commit wins over a name, that over a range, and that over a tag. One that takes in
- * other repositories has files that a download lacks.
+ * Reads a Flux 2.7 GitRepository. The precedence is commit, name, semver range, tag. Returns undefined if it is not
+ * pinned, or if it has includes or submodules, whose files a download would lack.
  */
 export function readGitRepository(source: KubernetesObject | undefined): RemoteRepository | undefined {
   if (source?.kind !== 'GitRepository') return undefined
@@ -30,10 +30,13 @@ function readFixedRevision(reference: StructReader): string {
   return reference.given('semver') ? '' : reference.text('tag')
 }
 
-/** Argo CD has one field for branches, tags and commits. Only a version such as "v1.2" or "app-1.2.3" is taken for a tag. */
+/**
+ * Argo CD uses one field for branches, tags and commits. Only a version such as "v1.2" or "app-1.2.3" is treated as a
+ * tag.
+ */
 const VERSION_TAG = /^(?:v?\d+(?:\.\d+)*|[\w./-]*\d+\.\d+\.\d+[\w.+-]*)$/
 
-/** Reads a source of an Argo CD Application. */
+/** Reads the Git source of an Argo CD Application. Returns undefined unless it is pinned to a tag or commit. */
 export function readArgoRepository(source: StructReader): RemoteRepository | undefined {
   const written = source.text('targetRevision')
   const revision = written.replace(/^refs\/tags\//, '')

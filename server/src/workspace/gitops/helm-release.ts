@@ -1,4 +1,4 @@
-/** HelmReleases of Flux 2.7: helm-controller and pkg/chartutil/values.go. */
+/** Builds HelmReleases as Flux 2.7 does (helm-controller and pkg/chartutil/values.go). */
 
 import type { RemoteChart, RemoteSource } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
@@ -36,7 +36,7 @@ import { joinPath } from './repository.ts'
 export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {
   const template = structAt(readSpec(object), 'chart', 'spec')
   const [path, source] = [template.text('chart'), structAt(template, 'sourceRef')]
-  // Only in these sources is the chart a path, which can be in this repository.
+  // Only these source kinds reference the chart by path, so only they can point into this repository.
   const isPath = ['GitRepository', 'Bucket'].includes(source.text('kind'))
   if (!isPath) return readRemoteRelease(object, project)
   const root = repository.rootOf(object, source, path)
@@ -46,8 +46,8 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
 }
 
 /**
- * Reads a HelmRelease whose chart comes from a registry. Its source is another object, which a cluster can patch. So
- * the chart is only known once that is applied.
+ * Reads a HelmRelease whose chart is not in this repository. The chart is resolved later, after its source object is
+ * applied, because the cluster can patch that object.
  */
 function readRemoteRelease(object: KubernetesObject, project: Project): Application {
   const resolve = ({ find, repository }: Context): Application => {
@@ -63,9 +63,13 @@ function readRemoteRelease(object: KubernetesObject, project: Project): Applicat
     if (root !== undefined && chart)
       return { ...toChartApplication(object, { chart, root, template }, project), isDownloaded: true }
     const inputs = inputsOfRelease(object, remote?.type === 'chart' ? remote : undefined, { find, repository })
-    return withoutChart(object, { remote: root === undefined ? remote : undefined, inputs })
+    return toMissingChartApplication(object, { remote: root === undefined ? remote : undefined, inputs })
   }
-  return { ...withoutChart(object), needs: [readChartReference(object).key, ...listValuesSources(object)], resolve }
+  return {
+    ...toMissingChartApplication(object),
+    needs: [readChartReference(object).key, ...listValuesSources(object)],
+    resolve,
+  }
 }
 
 const describeReleaseObject = (object: KubernetesObject) => ({
@@ -82,7 +86,10 @@ const listValuesSources = (object: KubernetesObject): string[] =>
     .structs('valuesFrom')
     .map(item => formatValuesSourceTitle(item, object))
 
-/** What a diff compares of a release whose chart is not at hand: its version, its values, and its names. */
+/**
+ * Lists the inputs that a diff compares for a release whose chart is unavailable: the chart's source and version, the
+ * values, and the release settings.
+ */
 function inputsOfRelease(
   release: KubernetesObject,
   remote: RemoteChart | undefined,
@@ -108,7 +115,10 @@ function inputsOfRelease(
   ]
 }
 
-/** What a diff compares of one item of "valuesFrom". What is encrypted or in a Secret is only compared as a whole. */
+/**
+ * Returns the input that a diff compares for one item of "valuesFrom". Encrypted values and Secrets are compared as
+ * opaque text.
+ */
 function inputOfValuesSource(item: StructReader, source: KubernetesObject | undefined): GapInput {
   const [key, targetPath] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
   const yaml = source?.memo(readConfigData).get(key)
@@ -120,7 +130,8 @@ function inputOfValuesSource(item: StructReader, source: KubernetesObject | unde
   }
 }
 
-function withoutChart(
+/** Creates the gap application for a HelmRelease whose chart is unavailable. */
+function toMissingChartApplication(
   object: KubernetesObject,
   { remote, inputs }: { remote?: RemoteSource | undefined; inputs?: GapInput[] } = {},
 ): Application {
@@ -134,7 +145,7 @@ function withoutChart(
   })
 }
 
-/** The paths of "valuesFiles" in `template` start at `root`. */
+/** The resolved chart of a HelmRelease. The "valuesFiles" in `template` are relative to `root`. */
 interface ReleaseChart {
   chart: Chart
   root: string
@@ -142,8 +153,8 @@ interface ReleaseChart {
 }
 
 /**
- * Makes the application for a HelmRelease whose chart was found. As in Flux, the release is named "TARGETNAMESPACE-
- * NAME" by default, and post-renderers patch the output.
+ * Creates the application for a HelmRelease whose chart was found. As in Flux, the default release name is
+ * "TARGETNAMESPACE-NAME", and post-renderers patch the output.
  */
 function toChartApplication(object: KubernetesObject, releaseChart: ReleaseChart, project: Project): Application {
   const spec = readSpec(object)
@@ -168,7 +179,7 @@ function toChartApplication(object: KubernetesObject, releaseChart: ReleaseChart
   return { ...common, needs, apply }
 }
 
-/** The files in "valuesFiles" replace the chart's values.yaml. */
+/** Resolves the files in "valuesFiles", which replace the chart's values.yaml. */
 function findValuesFiles({ root, template }: ReleaseChart, project: Project) {
   const files = template.texts('valuesFiles').map(path => project.fileAt(joinPath(root, path)) ?? path)
   return {
@@ -213,13 +224,16 @@ function readReleaseValues(
   }
 }
 
-/** An optional ConfigMap that no file has is assumed not to exist. A Secret is more likely to be created by hand. */
+/**
+ * Checks whether a values source is assumed not to exist: an optional ConfigMap that no file defines. A missing Secret
+ * stays unknown, because Secrets are often created by hand.
+ */
 const isAbsent = (item: StructReader, source: KubernetesObject | undefined): boolean =>
   !source && item.bool('optional') === true && item.text('kind') === 'ConfigMap'
 
 /**
- * With "targetPath", an unknown source fills one value, and only what that is printed into is unknown. A switch is the
- * exception, because it decides which objects there are.
+ * Sets the "targetPath" of an unknown source to a placeholder, so that only the fields that print this value are
+ * unknown. Returns undefined without a targetPath, and for a boolean toggle, which can decide which objects exist.
  */
 function toPlaceholderLayer(item: StructReader, chart: Chart): ValuesLayer | undefined {
   const targetPath = item.text('targetPath')
@@ -250,7 +264,7 @@ function readValuesLayer(
   return root ? readInlineValues(source, [...source.path, 'data', key], root, project) : { set: '' }
 }
 
-/** "postRenderers" are patches of kustomize. */
+/** Applies the kustomize patches in a HelmRelease's "postRenderers" to the chart's output. */
 const applyPostRenderers = memoizeByObject((built: Applied) =>
   memoizeByObject((object: KubernetesObject): Applied => {
     const renderers = readSpec(object).structs('postRenderers')

@@ -1,4 +1,4 @@
-/** A folder or a kustomization can have HelmReleases and Applications without being part of an entry point. */
+/** Handles HelmReleases and Applications in folders and kustomizations that are not part of an entry point. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
@@ -8,48 +8,52 @@ import { IN_TARGET } from '../../cluster/gap.ts'
 import { identityOfGap } from '../gap-inputs.ts'
 import type { Build } from '../kustomize/resource.ts'
 import type { Target } from '../target.ts'
-import { type Application, type Context, formatDeployerTitle } from './application.ts'
+import { type Application, type Applied, type Context, formatDeployerTitle } from './application.ts'
 import { findGeneratedObject, type Tools } from './follow.ts'
 import { findApplicationObjects, readApplications } from './read-applications.ts'
 
-/** Adds the objects of the downloaded charts that a target installs. All its other applications become gaps. */
+/**
+ * Expands the HelmReleases and Applications in a target. A downloaded chart is rendered, and its objects are added to the
+ * target. A remote source that is not downloaded is recorded as a gap.
+ */
 export function* withApplications(target: Target, tools: () => Tools, reuse: Reuse): Task<Target> {
   if (findApplicationObjects(target).length === 0) return target
-  const key = `${target.source} ${target.path}`
+  const cacheKey = `${target.source} ${target.path}`
   const createContext = ({ title }: Application): Context => ({
     ...tools(),
-    reuse: reuse(`application ${key} ${title}`, [], createReuse),
-    find: wanted => findGeneratedObject(target, wanted) ?? objectsByTitle(target).get(wanted),
+    reuse: reuse(`application ${cacheKey} ${title}`, [], createReuse),
+    find: objectTitle => findGeneratedObject(target, objectTitle) ?? objectsByTitle(target).get(objectTitle),
   })
-  const readLocalApplications = (build: Build) =>
-    findApplicationObjects(build)
-      .flatMap(object => readApplications(object, tools()))
-      .filter(({ cluster }) => cluster === '')
 
-  const applications = readLocalApplications(target).map(
+  const applications = readLocalApplications(target, tools).map(
     application => application.resolve?.(createContext(application)) ?? application,
   )
-  const installed = yield* mapTask(
-    applications.filter(({ isDownloaded }) => isDownloaded),
-    application => application.apply(createContext(application)),
-  )
-  const gaps = [
-    ...applications.flatMap(({ gap }) => gap ?? []),
-    ...installed.flatMap(readLocalApplications).map(toUnfollowedGap),
-  ]
-  if (gaps.length + installed.length === 0) return target
+  const downloaded = applications.filter(({ isDownloaded }) => isDownloaded)
+  const releases = yield* mapTask(downloaded, application => application.apply(createContext(application)))
+  // Applications that a downloaded chart renders are not expanded in turn.
+  const nestedApplications = releases.flatMap(release => readLocalApplications(release, tools))
+  const gaps = [...applications.flatMap(({ gap }) => gap ?? []), ...nestedApplications.map(toUnfollowedGap)]
+  if (gaps.length === 0 && releases.length === 0) return target
 
-  const inputs = [target, ...installed, ...gaps.flatMap(identityOfGap)]
-  return reuse(`applications ${key}`, inputs, () => ({
-    ...target,
-    resources: [...target.resources, ...installed.flatMap(({ resources }) => resources)],
-    gaps: [...target.gaps, ...gaps, ...installed.flatMap(applied => applied.gaps)],
-    files: new Set([...target.files, ...installed.flatMap(({ files }) => files)]),
-    assumptions: [...new Set([...target.assumptions, ...installed.flatMap(({ assumptions = [] }) => assumptions)])],
-  }))
+  const cacheInputs = [target, ...releases, ...gaps.flatMap(identityOfGap)]
+  return reuse(`applications ${cacheKey}`, cacheInputs, () => addReleases(target, releases, gaps))
 }
 
-/** Only an entry point follows the applications that a chart prints. */
+/** Reads the applications that deploy to the cluster in which they are defined. */
+const readLocalApplications = (build: Build, tools: () => Tools): Application[] =>
+  findApplicationObjects(build)
+    .flatMap(object => readApplications(object, tools()))
+    .filter(({ cluster }) => cluster === '')
+
+const addReleases = (target: Target, releases: readonly Applied[], gaps: readonly Gap[]): Target => ({
+  ...target,
+  resources: [...target.resources, ...releases.flatMap(({ resources }) => resources)],
+  gaps: [...target.gaps, ...gaps, ...releases.flatMap(release => release.gaps)],
+  files: new Set([...target.files, ...releases.flatMap(({ files }) => files)]),
+  assumptions: [...new Set([...target.assumptions, ...releases.flatMap(({ assumptions = [] }) => assumptions)])],
+})
+
+/** Turns a nested application into a gap. Only entry points follow applications recursively. */
 const toUnfollowedGap = ({ gap, title, object }: Application): Gap =>
   gap ?? {
     id: `unreached ${title}`,

@@ -1,4 +1,4 @@
-/** The objects of Flux, Argo CD and Kyverno that make a controller apply further objects. */
+/** Recognizes deployers: the Flux, Argo CD and Kyverno objects that make a controller apply more objects. */
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 
@@ -11,8 +11,8 @@ const GROUPS = {
 } as const
 
 /**
- * The kind of an object of Flux or Argo CD that applies others. Returns undefined for other objects, and for one that
- * is embedded in another.
+ * Returns the kind of a Flux or Argo CD object that applies other objects. Returns undefined for other kinds and for
+ * embedded objects.
  */
 export function deployerKindOf({ apiVersion, kind, outerPath }: KubernetesObject): keyof typeof GROUPS | undefined {
   const deployerKind = kind as keyof typeof GROUPS
@@ -27,20 +27,20 @@ export function deployerKindOf({ apiVersion, kind, outerPath }: KubernetesObject
 export const nameGitOpsTool = ({ apiVersion }: KubernetesObject): string =>
   apiVersion?.startsWith(`${GROUPS.Application}/`) ? 'Argo CD' : 'Flux'
 
-/** A quick search for Kustomizations and instances of Flux, Applications and ApplicationSets. */
+/** A text prefilter for Flux Kustomizations, FluxInstances, Applications and ApplicationSets. */
 export const mayHaveEntryPoint = (text: string): boolean =>
   text.includes('kustomize.toolkit.fluxcd.io/v') ||
   (text.includes('fluxcd.controlplane.io/v') && text.includes('FluxInstance')) ||
   (text.includes('argoproj.io/v') && /kind["']?: *["']?Application/.test(text))
 
-/** The same for all objects that decide what is applied: also HelmReleases, sources, ResourceSets and rules that generate objects. */
+/** Like `mayHaveEntryPoint`, but also matches HelmReleases, Flux sources, ResourceSets and Kyverno generate rules. */
 export const mayHaveDeployer = (text: string): boolean =>
   text.includes('.toolkit.fluxcd.io/v') ||
   text.includes('fluxcd.controlplane.io/v') ||
   mayHaveEntryPoint(text) ||
   (text.includes('kyverno.io/v') && text.includes('generate'))
 
-/** A struct that is missing is read as an empty one. */
+/** Returns a reader for a nested struct. A missing struct reads as empty. */
 export const structAt = (owner: StructReader, ...keys: string[]): StructReader =>
   keys.reduce((outer, key) => outer.struct(key) ?? createReader(undefined, [...outer.path, key]), owner)
 

@@ -1,6 +1,6 @@
 /**
- * For an editor, "${port}" and "{{path}}" are placeholders. Flux and Argo CD read them as text, and replace them after
- * kustomize has run. So documents with such parts are parsed once more. Their offsets stay the same.
+ * Reparses documents without placeholders, keeping their offsets. The editor treats "${port}" and "{{path}}" as
+ * placeholders, but Flux and Argo CD read them as literal text and substitute them after kustomize has run.
  */
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
@@ -13,7 +13,10 @@ import { mayHaveBareVariables } from '../../yaml/template/bare-variables.ts'
 import { childrenOf, isCollection, type Node } from '../../yaml/tree.ts'
 import { mayHaveDeployer } from './kinds.ts'
 
-/** The same document if it has no placeholder, or is not YAML without them. */
+/**
+ * Reparses a document with its placeholders as literal text. Returns it unchanged if it has none, or would then not be
+ * valid YAML.
+ */
 export const withoutPlaceholders = memoizeByObject((document: YamlDocument): YamlDocument => {
   if (!document.template) return document
   const literal = parseDocument(document.text)
@@ -21,12 +24,18 @@ export const withoutPlaceholders = memoizeByObject((document: YamlDocument): Yam
   return problems.length > 0 || !root || isDeepTree(root) || hasMappingAsKey(root) ? document : literal
 })
 
-/** YAML reads {{ name }} without quotes as a mapping whose key is a mapping. No manifest means that. */
+/**
+ * Detects an unquoted {{ name }}, which YAML parses as a mapping whose key is a mapping. No real manifest has such a
+ * key.
+ */
 const hasMappingAsKey = (node: Node): boolean =>
   isCollection(node) &&
   childrenOf(node).some(child => ('key' in child && child.key.type === 'mapping') || hasMappingAsKey(child.value))
 
-/** Other templates, such as those of Jinja, keep their placeholders. */
+/**
+ * Reparses a document as literal text if it may have Flux or Argo CD variables. Other templates, such as Jinja, keep
+ * their placeholders.
+ */
 export const literalDocument = (document: YamlDocument): YamlDocument =>
   document.template &&
   (document.text.includes('${') || mayHaveBareVariables(document.text) || mayHaveDeployer(document.text))

@@ -26,7 +26,10 @@ const hasApplications = (object: KubernetesObject): boolean =>
   isResourceSet(object) ||
   isUnreadList(object)
 
-/** What controllers apply because an object is in a cluster. */
+/**
+ * Returns the applications that an object defines, meaning everything that a controller applies because of the object.
+ * In an unrendered template, they all become gaps.
+ */
 export function readApplications(object: KubernetesObject, reading: Reading): Application[] {
   const applications = readApplicationsByKind(object, reading)
   if (!object.document.template) return applications
@@ -42,7 +45,7 @@ export function readApplications(object: KubernetesObject, reading: Reading): Ap
   )
 }
 
-/** Reads the applications in an object that makes a controller create other objects. Any other object has none. */
+/** Dispatches to the reader for the object's kind. Returns an empty list for kinds that create no other objects. */
 function readApplicationsByKind(object: KubernetesObject, reading: Reading): Application[] {
   switch (deployerKindOf(object)) {
     case 'HelmRelease':
@@ -65,8 +68,8 @@ function readApplicationsByKind(object: KubernetesObject, reading: Reading): App
 const getApplicationCache = memoizeByObject((_: Repository) => new WeakMap<KubernetesObject, Application[]>())
 
 /**
- * Reads a Flux Kustomization or an Argo CD Application. These applications only depend on their object and on the
- * repository, which stays the same during most edits. So they are kept.
+ * Reads a Flux Kustomization or an Argo CD Application. The result is cached, because it only depends on the object and
+ * the repository, which most edits do not change.
  */
 function readWithRepository(object: KubernetesObject, reading: Reading): Application[] {
   const known = getApplicationCache(reading.repository)
@@ -83,6 +86,7 @@ export const findApplicationObjects = memoizeByObject(({ resources }: Build) =>
   resources.flatMap(({ object, optional }) => (optional === undefined && object.memo(hasApplications) ? object : [])),
 )
 
+/** Returns a gap for a List that is nested too deeply to read. */
 function readDeepList(object: KubernetesObject): Application[] {
   const title = `a List in ${resolvePath(object.uri).split('/').at(-1)}`
   return [
@@ -98,9 +102,10 @@ function readDeepList(object: KubernetesObject): Application[] {
   ]
 }
 
+/** Returns a gap for the roles and bindings that OLM creates from a ClusterServiceVersion. */
 function readOperatorBundle(object: KubernetesObject): Application[] {
   const accounts = accountsOfOperator(object)
-  // The name ends with the version, which each release changes.
+  // Strip the version from the name, so that the gap keeps its id across releases.
   const title = `ClusterServiceVersion ${readObjectName(object).name.replace(/\.v?\d+\.\d.*/, '')}`
   const inputs = fieldInputs(object, ['spec', 'install', 'spec'], ['permissions', 'clusterPermissions'])
   const gap: Gap = {
@@ -121,7 +126,10 @@ const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
 /** Objects of these kinds make Flux apply objects of any kind. */
 const INSTALLER_KINDS = ['Kustomization', 'HelmRelease', 'ResourceSet']
 
-/** The Flux Operator fills a ResourceSet in with inputs from the cluster, so the roles and policies that it can apply are a gap. */
+/**
+ * Returns a gap for the roles and policies that a ResourceSet can apply. The Flux Operator renders it with inputs from
+ * the cluster, so it is not evaluated.
+ */
 function readResourceSet(object: KubernetesObject): Application[] {
   const spec = readSpec(object)
   const template = spec.text('resourcesTemplate')
@@ -139,7 +147,7 @@ function readResourceSet(object: KubernetesObject): Application[] {
   return kinds.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
 }
 
-/** The namespace into which all resources of a ResourceSet install, if they name a single one. */
+/** Returns the gap scope of a ResourceSet: one namespace if all its resources install there, or else all namespaces. */
 function scopeOfResources(resources: readonly StructReader[]): GapScope {
   const namespaces = resources
     .filter(resource => [...INSTALLER_KINDS, ...POLICY_KINDS].includes(resource.text('kind')))

@@ -6,9 +6,9 @@ import { isDeferredSchema } from '../../yaml/schemas.ts'
 import type { Node, ScalarNode } from '../../yaml/tree.ts'
 
 /**
- * Passes each scalar key and value of a tree through `replace`, and returns the same tree if none changes. A node with
- * aliases is only replaced once. Extremely deep levels are left as they are, because the recursion would overflow the stack.
- * So are the large schemas of CRDs, which would have to be parsed for it.
+ * Maps each scalar key and value of a tree through `replace`, and returns the same tree if nothing changes. An anchored
+ * node is replaced once for all its aliases. Skips very deep levels, which would overflow the stack, and large CRD
+ * schemas, which are not parsed yet.
  */
 export function replaceScalars<T extends Node>(root: T, replace: (old: ScalarNode, path: () => Path) => Node): T {
   const replacedAnchors = new Map<Node, Node>()

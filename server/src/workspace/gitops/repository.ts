@@ -1,6 +1,6 @@
 /**
- * Decides which sources of Flux and Argo CD are this repository, and where its root is. Its URL is often unknown, so this is
- * a heuristic: a source is this repository if the paths that applications name in it exist here.
+ * Decides which Flux and Argo CD sources point to this repository, and where its root is. The repository's URL is often
+ * unknown, so this is a heuristic: a source is local if the paths that applications use with it exist here.
  */
 
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -18,43 +18,49 @@ import type { Project } from '../project.ts'
 import type { SourceFile } from '../source-file.ts'
 import { deployerKindOf, isFluxSource, readSpec, structAt } from './kinds.ts'
 
-/** A URL of Argo CD, or a "sourceRef" of Flux. */
+/** An Argo CD repository URL, or a Flux "sourceRef". */
 export type Source = string | StructReader
 
 export interface Repository {
   /** The files and folders directly in a folder; undefined if there is no such folder. */
   list(folder: string): readonly string[] | undefined
-  /** The folder at which the paths of a source start; undefined if it is another repository. `path` is one of them. */
+  /**
+   * Returns the local root folder of a source, or undefined if it is another repository. `path` is a path that `object`
+   * uses with the source.
+   */
   rootOf(object: KubernetesObject, source: Source, path: string): string | undefined
-  /** Why a path of an object is not followed, as the cause of a gap. */
+  /** Explains why an application's path cannot be followed, for the reason of a gap. */
   lackOf(object: KubernetesObject, path: string): string
-  /** Whether the path of an object in another folder leads to this one, or to a folder around it. */
+  /** Checks whether an application outside this folder points to the folder or one of its ancestors. */
   isTarget(folder: string): boolean
-  /** For a source that the target lacks: one of that kind and name in any file, if all of these agree. */
+  /**
+   * A fallback for a source that the target lacks. Finds a source of that kind and name in any file, if all matches
+   * have the same location.
+   */
   fluxSourceFor(reference: SourceReference): KubernetesObject | undefined
   /** The addresses and revisions of all sources of that kind and name. */
   inputsOfSource(reference: SourceReference): GapInput[]
 }
 
-/** `root` is a result of `resolvePath`, and must not be decoded again. */
+/** Resolves `path` against `root`. `root` comes from `resolvePath`, so it is escaped to prevent a second decoding. */
 export const joinPath = (root: string, path: string): string =>
   resolvePath(hasScheme(root) ? root.replaceAll('%', '%25') : root || '.', path)
 
 export const isInsideFolder = (path: string, folder: string): boolean =>
   path === folder || path.startsWith(toFolderPrefix(folder))
 
-/** The folders around a file, the nearest first. */
-export const foldersAround = (path: string): string[] =>
+/** Lists the ancestor folders of a path, nearest first. */
+export const listAncestorFolders = (path: string): string[] =>
   [...new Set(['', ...listPathPrefixes(path).slice(0, -1)])].reverse()
 
-/** Without scheme, user and ".git". undefined for a URL with variables. */
+/** Normalizes a Git URL by removing the scheme, user, port and ".git". Returns undefined for a URL with variables. */
 function normalizeUrl(url: string): string | undefined {
   const rest = url.replace(/^\w+:\/\//, '').replace(/^[^/@]*@/, '')
   const plain = rest.replace(/:(?:\d+\/)?/, '/').replace(/(?:\.git)?\/?$/, '')
   return /^[\w./~%-]+$/.test(plain) ? `git ${plain.toLowerCase()}` : undefined
 }
 
-/** The sources of an object, each with a path as far as it has no pattern or variable. */
+/** Lists the sources that an object uses, each with a path as written. Paths can contain patterns and variables. */
 function listSourcePaths(object: KubernetesObject): { source: Source; path: string }[] {
   const kind = deployerKindOf(object)
   const spec = kind === 'ApplicationSet' ? structAt(readSpec(object), 'template', 'spec') : readSpec(object)
@@ -95,7 +101,7 @@ export const withNestedGenerators = (generator: StructReader): StructReader[] =>
   ...['matrix', 'merge'].flatMap(kind => structAt(generator, kind).structs('generators')).flatMap(withNestedGenerators),
 ]
 
-/** The start of a path, up to the first step with a pattern or a variable. */
+/** Returns the prefix of a path before its first segment with a pattern or variable. */
 export function literalPathPart(path: string): string {
   const steps = joinPath('', path).split('/')
   const end = steps.findIndex(step => /[*?[{$\ue000]/.test(step))
@@ -109,8 +115,8 @@ const hasSource = memoizeByObject(
 )
 
 /**
- * Works out which sources of Flux and Argo CD point to these files. `printed` are the applications in the output of
- * charts. The result is reused until a path, an entry point or a source changes.
+ * Determines which Flux and Argo CD sources point to these files. `printed` lists the applications rendered by charts.
+ * The result is cached until a path, an entry point or a source changes.
  */
 export function findRepository(project: Project, printed: readonly KubernetesObject[], reuse: Reuse): Repository {
   const paths = project.files.map(({ path }) => path)
@@ -132,9 +138,9 @@ const serializeLocation = (source: KubernetesObject): string => {
   return JSON.stringify([...['url', 'chart', 'version'].map(key => spec.text(key)), [...spec.textMap('ref')]])
 }
 
-/** A path that an application names in a source, and the folders from which that path exists here. */
+/** A path that an application uses with a source, and the candidate root folders under which that path exists. */
 interface PathUse {
-  /** The same for all spellings of one source. */
+  /** Identifies the source, however it is spelled. */
   sourceId: string
   /** The file of the application. */
   file: string
@@ -154,7 +160,8 @@ function readRepository(
   downloads: Project['downloads'],
 ): Repository {
   const folders = listFolders(paths)
-  const findRoots: FindRoots = (file, path) => foldersAround(file).filter(root => folders.has(joinPath(root, path)))
+  const findRoots: FindRoots = (file, path) =>
+    listAncestorFolders(file).filter(root => folders.has(joinPath(root, path)))
   const identifySource = createSourceIdentifier(objects)
   const namedUses = objects.flatMap(object => listPathUses(object, identifySource, findRoots))
   const hasEvidence = namedUses.some(({ roots }) => roots.length > 0)
@@ -174,7 +181,8 @@ function readRepository(
       const votes = votesFor(sourceId)
       const countVotes = (root: string) => votes?.get(root)?.length ?? 0
       const rootsOfPath = votes && path !== '' ? findRoots(file, path) : []
-      const roots = rootsOfPath.length > 0 ? rootsOfPath : foldersAround(file).filter(root => countVotes(root) > 0)
+      const roots =
+        rootsOfPath.length > 0 ? rootsOfPath : listAncestorFolders(file).filter(root => countVotes(root) > 0)
       return roots.filter(root => canHaveRoot(sourceId, root)).sort((a, b) => countVotes(b) - countVotes(a))[0]
     },
     lackOf: ({ uri }, path) =>
@@ -182,16 +190,13 @@ function readRepository(
         ? 'its source seems to be another repository'
         : `${path || 'its source'} is not in these files`,
     isTarget: folder =>
-      foldersAround(`${folder}/.`).some(parent =>
+      listAncestorFolders(`${folder}/.`).some(parent =>
         usersByFolder.get(parent)?.some(({ file }) => !isInsideFolder(file, folder)),
       ),
   }
 }
 
-/**
- * Gives a source an ID that is the same for all references to it. A source is identified by its URL if the files tell
- * it, and otherwise by its kind and name.
- */
+/** Creates a function that maps all references to a source to one ID: its URL if known, or else its kind and name. */
 function createSourceIdentifier(objects: readonly KubernetesObject[]): (source: Source) => string {
   const repositoriesByName = groupBy(
     objects.filter(({ kind }) => kind === 'GitRepository'),
@@ -219,15 +224,16 @@ function listPathUses(
     const [file, path] = [resolvePath(object.uri), literalPathPart(writtenPath)]
     const use = { sourceId: identifySource(source), file, path }
     if (path !== '') return { ...use, roots: findRoots(file, path) }
-    // The empty path exists in any repository, so it proves nothing. But "flux bootstrap" writes this file below the root.
+    // The empty path exists in any repository, so it is no evidence. The exception is this file, which "flux bootstrap"
+    // then writes one folder below the root.
     const isBootstrap = `/${file}`.endsWith('/flux-system/gotk-sync.yaml')
-    return isBootstrap ? { ...use, roots: foldersAround(file).slice(1, 2) } : []
+    return isBootstrap ? { ...use, roots: listAncestorFolders(file).slice(1, 2) } : []
   })
 }
 
 /**
- * An ApplicationSet that takes each folder at the top of a repository names no path. If nothing else tells which source
- * is this repository, it is taken to include its own folder.
+ * A fallback for when no path identifies the local source. An ApplicationSet with the path "*" deploys every top-level
+ * folder, so its own folder is assumed to be one of them.
  */
 function listWildcardUses(objects: readonly KubernetesObject[], identifySource: (source: Source) => string): PathUse[] {
   return objects.flatMap(object => {
@@ -237,7 +243,7 @@ function listWildcardUses(objects: readonly KubernetesObject[], identifySource: 
       sourceId: identifySource(source),
       file,
       path: '',
-      roots: foldersAround(file).slice(1, 2),
+      roots: listAncestorFolders(file).slice(1, 2),
     }))
   })
 }
@@ -250,7 +256,7 @@ const isGitUrl = (sourceId: string): boolean => sourceId.startsWith('git ')
  */
 function weighEvidence(uses: readonly PathUse[]) {
   const usesBySource = groupBy(uses, ({ sourceId }) => sourceId)
-  // The best proof is an application whose path contains its own file.
+  // The strongest evidence, called a proof here, is an application whose path contains its own file.
   const proofs = uses.flatMap(({ sourceId, file, path, roots }) =>
     roots.flatMap(root => (isInsideFolder(file, joinPath(root, path)) ? { sourceId, root } : [])),
   )
@@ -265,14 +271,19 @@ function weighEvidence(uses: readonly PathUse[]) {
   })
   return {
     canHaveRoot: (sourceId: string, root: string) => !isGitUrl(sourceId) || (urlsAt(root)?.includes(sourceId) ?? true),
-    /** For each root, one item for each path of the source that exists there. undefined if it is another repository. */
+    /**
+     * Returns a source's votes by root folder, with one vote per path that exists there. Returns undefined if the
+     * source is another repository.
+     */
     votesFor: memoize((sourceId: string) =>
       collectVotes(usesBySource.get(sourceId) ?? [], () => proofs.some(proof => proof.sourceId === sourceId)),
     ),
   }
 }
 
-/** The URLs that a root can have; undefined if no path of any URL exists there. */
+/**
+ * Finds the Git URLs that most likely refer to a root folder. Returns undefined if no URL has a path that exists there.
+ */
 function findUrlsOfRoot(
   root: string,
   provedUrls: readonly string[],
@@ -285,18 +296,19 @@ function findUrlsOfRoot(
   const urls = [...usesBySource.keys()].filter(isGitUrl)
   const mostPaths = Math.max(...urls.map(countPaths))
   if (mostPaths <= 0) return undefined
-  // The repository of another team can have the same layout. So even a proof needs a third of the paths of the best URL.
+  // Another team's repository can have the same layout, so even a proved URL must match a third as many paths as the
+  // best URL.
   const likelyUrls = provedUrls.filter(url => countPaths(url) * 3 >= mostPaths)
   if (likelyUrls.length > 0) return likelyUrls
-  // Otherwise it is the URL with the most paths here. In a tie without any proof, none is followed.
+  // Fall back to the URL with the most matching paths. In a tie without any proof, follow no URL.
   const bestUrls = urls.filter(url => countPaths(url) === mostPaths)
   return provedUrls.length > 0 || bestUrls.length === 1 ? bestUrls : []
 }
 
 /**
- * Guesses which local folder is the root of a Git source. Each path that is used with the source is one vote for each
- * folder in which it exists, and the result has one item for each vote. Returns undefined if the source seems to be another
- * repository: many have a folder such as "deploy", so half of the paths must exist here, or one with several steps.
+ * Collects votes for the root folder of a Git source. Each path used with the source votes for every folder under which
+ * it exists. Returns undefined if the source seems to be another repository. Folders such as "deploy" are common, so
+ * without a proof, either half of the paths or one multi-segment path must exist.
  */
 function collectVotes(uses: readonly PathUse[], isKnownToBeLocal: () => boolean): Map<string, string[]> | undefined {
   const distinctUses = distinctBy(uses, ({ path, roots }) => `${path} ${roots}`)
@@ -330,6 +342,6 @@ function indexFluxSources(objects: readonly KubernetesObject[]): Pick<Repository
 export interface SourceReference {
   kind: string
   name: string
-  /** Finds the source among the objects of a cluster: "GitRepository flux-system/apps". */
+  /** The title for looking up the source in a cluster: "GitRepository flux-system/apps". */
   key: string
 }

@@ -1,4 +1,7 @@
-/** The places at which an entry point can begin: the outermost kustomization that includes it, or its folder. */
+/**
+ * Finds starts, the candidate roots of entry points. A start is a top-level kustomization, folder, file or chart that
+ * contains Flux or Argo CD applications.
+ */
 
 import type { TargetDefinition } from '../../api/target.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -23,17 +26,19 @@ export interface Start {
   path: string
   /** Its files that can contain a Kustomization or an Application. */
   files: readonly string[]
-  /** It is a file next to a kustomization that does not take it in. */
+  /** True for a file that is next to a kustomization but not included by it. */
   isLeftOut: boolean
   definition?: TargetDefinition
-  /** Only a chart has this. It makes the chart an entry point even if all of its applications are in other repositories. */
+  /**
+   * Only set for a chart. It makes the chart an entry point even if all its applications point to other repositories.
+   */
   root?: string
   build(reuse: Reuse): Task<Applied>
 }
 
 /**
- * Finds the files and folders from which Flux or Argo CD can be bootstrapped. The starts that another one is likely to
- * reach come last, because they then need no build of their own.
+ * Finds the files and folders from which Flux or Argo CD can be bootstrapped. Starts that another start is likely to
+ * reach come last, so that their own builds can be skipped.
  */
 export function findStarts(tools: Tools, definitions: readonly TargetDefinition[] | undefined): Start[] {
   const { project, repository } = tools
@@ -63,14 +68,17 @@ export function findStarts(tools: Tools, definitions: readonly TargetDefinition[
           )
         : [],
     ),
-    // The first application is often next to a kustomization, and is applied by hand.
+    // The root application is often next to a kustomization, and is applied by hand.
     ...[...candidates].filter(project.isLeftOut).map(path => startAt(path, [path])),
   ].filter(({ files }) => files.length > 0)
   const rankOf = ({ path, isLeftOut }: Start) => (isLeftOut ? 2 : Number(repository.isTarget(path)))
   return starts.sort((a, b) => rankOf(a) - rankOf(b) || a.path.length - b.path.length)
 }
 
-/** The charts that print Applications or Kustomizations of Flux with their default values. `printed` are these objects. */
+/**
+ * Finds the charts that render Argo CD Applications or Flux Kustomizations with their default values. `printed` lists
+ * those objects.
+ */
 export function* findChartStarts(project: Project, kubernetesVersion: string, structure: object, reuse: Reuse) {
   const { charts, files, fileAt } = project
   const templates = files.filter(
@@ -96,7 +104,7 @@ export function* findChartStarts(project: Project, kubernetesVersion: string, st
   return starts
 }
 
-/** A path, and all that its kustomization includes at any depth. What is disabled is not among them. */
+/** Lists a path and everything that its kustomization includes, recursively. Disabled files are omitted. */
 function listIncludedPaths(path: string, project: Project): string[] {
   const paths = new Set([path])
   for (const path of paths) {

@@ -1,4 +1,7 @@
-/** "postBuild" of a Kustomization: Flux 2.7, pkg/kustomize/kustomize_varsub.go and pkg/envsubst. */
+/**
+ * Substitutes a Kustomization's "postBuild" variables as Flux 2.7 does (pkg/kustomize/kustomize_varsub.go and
+ * pkg/envsubst).
+ */
 
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { createScalarNode } from '../../objects/changed-tree.ts'
@@ -14,11 +17,17 @@ import { replaceScalars } from './replace-scalars.ts'
 
 export interface Variables {
   values: ReadonlyMap<string, string>
-  /** Whether a variable without a value is undefined. Otherwise it is unknown, and its default is assumed. */
+  /**
+   * True if all variables are known, so that a missing variable is unset. Otherwise a missing variable is unknown, and
+   * its default is assumed.
+   */
   isComplete: boolean
 }
 
-/** The value of "${name…}". `rest` is what follows the name. Forms with patterns are unknown. */
+/**
+ * Evaluates "${name…}". `rest` is the modifier after the name, such as ":-default". Modifiers with patterns are
+ * unsupported and yield a placeholder.
+ */
 function expand(value: string, rest: string): string {
   const [, fallback] = DEFAULT.exec(rest) ?? []
   if (rest === '' || fallback !== undefined) return value || (fallback ?? '')
@@ -31,12 +40,12 @@ function expand(value: string, rest: string): string {
   return everyMatch ? value.replaceAll(old, () => text) : value.replace(old, () => text)
 }
 
-/** A default can contain further variables. */
+/** Matches "$$" or "${name…}". A default can contain nested variables. */
 const VARIABLE = /\$\$|\$\{([A-Za-z_]\w*)((?:[^{}]|\{[^{}]*\}){0,1000})\}/g
 
-/** What the substitution in one object has used. */
+/** The state of the substitution in one object. */
 interface Usage {
-  /** The characters that are left. */
+  /** The remaining budget for substituted text, in characters. */
   length: number
   /** The unknown variables whose defaults were taken. */
   defaulted: Set<string>
@@ -57,11 +66,17 @@ function substituteText(text: string, variables: Variables | undefined, usage: U
   })
 }
 
-/** Makes a placeholder of each variable in the value of another, which no parent has substituted: `team: ${team}`. */
+/**
+ * Replaces variables inside another variable's value with placeholders, as in `team: ${team}`. They remain if no parent
+ * Kustomization substituted them.
+ */
 export const maskNestedVariables = (value: string): string =>
   value.replace(VARIABLE, (text, name: string | undefined) => (name === undefined ? text : PLACEHOLDER))
 
-/** Flux prints the object first, and only quotes what needs it. So even "${port}" in quotes becomes a number. */
+/**
+ * Parses substituted text into a node. Flux serializes the object before substituting, and only quotes where needed, so
+ * even a quoted "${port}" becomes a number.
+ */
 function toNode(text: string, old: ScalarNode): Node {
   const isQuoted = /^[\s!"#%&'*,>@[\]`{|}]|: | #|\n|[\s:]$/.test(old.text)
   if (isQuoted || hasPlaceholder(text)) return createScalarNode(text, old)
@@ -73,8 +88,9 @@ function toNode(text: string, old: ScalarNode): Node {
 const SUBSTITUTE_ANNOTATION = 'kustomize.toolkit.fluxcd.io/substitute'
 
 /**
- * Without variables, Flux substitutes nothing. The files may lack the parent that adds them, or a script may run before, so
- * each "${name}" is then a placeholder, as it is in other files.
+ * Substitutes variables in one resource. If `variables` is undefined, Flux would substitute nothing, but each "${name}"
+ * becomes a placeholder as in other files. A parent Kustomization outside these files, or a script, may still supply
+ * the values.
  */
 export function substituteVariables(resource: Resource, variables: Variables | undefined): Resource {
   const { object } = resource
@@ -98,11 +114,14 @@ export function substituteVariables(resource: Resource, variables: Variables | u
   const defaults = Array.from(usage.defaulted, name => `the default of the variable ${name}`)
   const changed = withAssumptions(withRoot(resource, root, patches), defaults)
   if (isKnown || object.rendered || deployerKindOf(object)) return changed
-  // The document with placeholders tells the rules that the object is incomplete.
+  // Restore the document with placeholders, so that rules treat the object as incomplete.
   return { ...changed, object: createKubernetesObject({ ...changed.object, document: object.outer }) }
 }
 
-/** A quick test that errs on the side of "yes". Flux skips CRDs, and objects that opt out. */
+/**
+ * Checks cheaply whether a resource may need substitution, and returns true when in doubt. CRDs and objects that opt
+ * out are skipped.
+ */
 function canHaveVariables({ object, labels }: Resource, mark: string): boolean {
   const isAsWritten = object.root === object.document.root
   const hasMark = object.document.text.includes(mark) || labels.some(({ added }) => added.join().includes(mark))

@@ -1,6 +1,7 @@
 /**
- * Builds kustomizations like kustomize, without running it. What it cannot follow is a gap: `gaps` of the build, or
- * `changedBy` of an object. Each step keeps its result for each resource, so after an edit only the edited objects are new.
+ * Builds kustomizations in process, without running kustomize. Unreadable inputs are recorded in the build's `gaps`,
+ * and unsupported changes in an object's `changedBy`. Each step caches its result per resource, so an edit only
+ * rebuilds the edited objects.
  */
 
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -29,7 +30,7 @@ import { renameResource } from './names.ts'
 import { finishBuild } from './output.ts'
 import {
   applyPatch,
-  applyPatchSilently,
+  applyPatchWithoutNameHistory,
   findMissingPatchTarget,
   type Patch,
   readPatches,
@@ -47,30 +48,39 @@ import {
 } from './resource.ts'
 import { applyConfiguration, applyTransformer } from './transformers.ts'
 
-/** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
+/**
+ * The order of changes in kustomize 5.7, api/internal/target. Names and labels are changed between `BEFORE_NAMES` and
+ * `AFTER_NAMES`.
+ */
 const BEFORE_NAMES = {
   patchesStrategicMerge: applyPatch,
   patches: applyPatch,
   configurations: applyConfiguration,
   labels: applyConfiguration,
 }
-const AFTER_NAMES = { patchesJson6902: applyPatchSilently }
+const AFTER_NAMES = { patchesJson6902: applyPatchWithoutNameHistory }
 const AFTER_REPLACEMENTS = { transformers: applyTransformer }
 
-/** Changes of one resource at a time. */
+/** A sequence of changes that apply to each resource independently. */
 interface Stage {
-  /** undefined deletes the resource. */
+  /** A step returns undefined to delete the resource. */
   steps: readonly ((resource: Resource) => Resource | undefined)[]
-  /** The result of all steps for a resource, once it is known. */
+  /** Caches the result of all steps per input resource. */
   results: WeakMap<Resource, readonly Resource[]>
 }
 
-/** The changes that a kustomization makes, in order. A replacement needs all resources. */
+/**
+ * The changes that a kustomization makes, in order. Replacements are not a stage, because they need all resources at
+ * once.
+ */
 interface Changes {
   first: Stage
   replacements: readonly Patch[]
   last: Stage
-  /** The patches that may have no target. kustomize fails if such a patch names an object that the build lacks. */
+  /**
+   * The patches for which "target" is optional. kustomize fails if a patch without a target names an object that the
+   * build lacks.
+   */
   mergePatches: readonly Patch[]
   hasUnreadPatch: boolean
 }
@@ -78,7 +88,7 @@ interface Changes {
 /** The objects that each folder in "transformers" builds, by its path. */
 type BuiltTransformers = ReadonlyMap<string, readonly KubernetesObject[]>
 
-/** The items of one field of a kustomization. Flux and Argo CD append their own patches to those in the file. */
+/** Yields the patches in one field of a kustomization, followed by the patches that Flux or Argo CD appends. */
 function* listPatches(kustomization: Kustomization, key: string, project: Project, built?: BuiltTransformers) {
   const sources = { ...project, builtAt: (path: string) => built?.get(path) }
   if (project.kustomizationAt(kustomization.folder)) yield* readPatches(kustomization, key, sources)
@@ -127,7 +137,10 @@ function* runStage({ steps, results }: Stage, resources: readonly Resource[]): T
   return resources.flatMap(resource => results.get(resource) ?? [])
 }
 
-/** The first object that a patch does not find. An earlier patch can give an object the name. */
+/**
+ * Returns the first object that a patch names but the build lacks. Patches are replayed in order, because an earlier
+ * patch can rename an object.
+ */
 function findMissingTarget(
   patches: readonly Patch[],
   resources: readonly Resource[],
@@ -143,7 +156,10 @@ function findMissingTarget(
   return undefined
 }
 
-/** The mistakes for which kustomize builds nothing. With a gap among the resources, the object of a patch can be in it. */
+/**
+ * Finds the first mistake that makes kustomize reject the build: a patch for a missing object, or a duplicate object.
+ * Missing objects are not reported if the build has a gap, which may contain them.
+ */
 function findFailures(
   kustomization: Kustomization,
   { resources, gaps }: Build,
@@ -151,7 +167,7 @@ function findFailures(
   mergePatches: readonly Patch[],
 ): Gap[] {
   const missing = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, kustomization.folder)
-  // An unknown change can rename an object.
+  // Skip objects with unknown changes, which may have been renamed.
   const applied = after.filter(({ optional, object }) => optional === undefined && object.changedBy === undefined)
   const repeated = [...groupBy(applied, identifyInBuild)].flatMap(([identity, [first, second]]) =>
     identity !== undefined && first && second ? `${first.object.kind} ${readObjectName(first.object).name}` : [],
@@ -172,20 +188,29 @@ function findFailures(
     )
 }
 
-/** kustomize does not know the scope of a custom resource, so copies that it moves to different namespaces are not the same. */
+/**
+ * Returns the key by which kustomize detects duplicates. It treats cluster-scoped custom resources as namespaced, so
+ * copies that it moved to different namespaces are distinct.
+ */
 function identifyInBuild({ object, namespace }: Resource): string | undefined {
   const identity = object.memo(identifyInCluster)
   return identity && CLUSTER_WIDE_KINDS.includes(object.kind ?? '') ? `${identity} ${namespace}` : identity
 }
 
-/** The search of the text spares a walk through most objects, which have no word such as "yes" or "off". */
+/**
+ * Converts scalars to the types that kustomize reads: annotations and words such as "yes" or "off" become strings. A
+ * text search avoids the tree walk for most objects.
+ */
 const asKustomizeReads = memoizeByObject((resource: Resource): Resource => {
   const { root, document } = resource.object
   const hasWords = /[\s[{,](?:y|n|yes|no|on|off)[ \t]*(?:$|[,:#\]}])/im.test(document.text)
   return withRoot(resource, withAnnotationsAsStrings(hasWords ? withWordsAsStrings(root) : root))
 })
 
-/** kustomize keeps annotations of its own in each object, and writes all of them back as strings. */
+/**
+ * Converts annotation values to strings. kustomize does this as a side effect of storing its own annotations in each
+ * object.
+ */
 function withAnnotationsAsStrings(root: MappingNode): MappingNode {
   const annotations = nodeAt(root, ['metadata', 'annotations'])
   if (annotations?.type !== 'mapping') return root
@@ -197,7 +222,9 @@ function withAnnotationsAsStrings(root: MappingNode): MappingNode {
 
 const getLastOptionalCopy = memoizeByObject((resource: Resource) => ({ last: resource }))
 
-/** The last copy is kept, because later steps reuse their results only for the same object. */
+/**
+ * Marks a resource as disabled. The last copy is cached, because later steps cache their results by object identity.
+ */
 function markAsOptional(resource: Resource, optional: string): Resource {
   const known = getLastOptionalCopy(resource)
   if (known.last.optional !== (resource.optional ?? optional)) known.last = { optional, ...resource }
@@ -207,8 +234,8 @@ function markAsOptional(resource: Resource, optional: string): Resource {
 const createMissingGap = (path: string): Gap => createGapForSource(formatFolderTitle(path), { type: 'missing', path })
 
 /**
- * The gap for a kustomization with a syntax error. kustomize rejects such a file, and what error recovery makes of it
- * is a guess.
+ * Returns a gap if a kustomization has a syntax error. kustomize rejects such a file, and the parser's error recovery
+ * is only a guess.
  */
 function findSyntaxError({ folder, object }: Kustomization, project: Project): Gap | undefined {
   const [problem] = project.kustomizationAt(folder) && !object.document.template ? object.document.problems : []
@@ -221,7 +248,7 @@ function findSyntaxError({ folder, object }: Kustomization, project: Project): G
   }
 }
 
-/** What a kustomization does to objects that are not known. */
+/** Lists the settings and patches that a kustomization applies to a gap's unknown objects, for a diff to compare. */
 function inputsOfChanges(kustomization: Kustomization, { fileAt }: Project): GapInput[] {
   const fields = ['namespace', 'namePrefix', 'nameSuffix', 'labels', 'commonLabels', 'components', ...PATCHES]
   return [
@@ -231,7 +258,10 @@ function inputsOfChanges(kustomization: Kustomization, { fileAt }: Project): Gap
   ]
 }
 
-/** All that can decide a change which only kustomize knows. Images cannot, unless a configuration names further fields for them. */
+/**
+ * Lists all inputs that can influence a kustomization's unknown changes. "images" and "replicas" only count if
+ * "configurations" can point them at other fields.
+ */
 export function listInputsOfUnknownChanges(kustomization: Kustomization, { fileAt }: Project): GapInput[] {
   const keys = createReader(kustomization.object.root, []).keys()
   const skippedKeys = ['resources', ...(keys.includes('configurations') ? [] : ['images', 'replicas'])]
@@ -251,13 +281,13 @@ const withGap = (build: Build, gap: Gap): Build => ({ ...build, gaps: [...build.
 const removeDuplicateGaps = (gaps: readonly Gap[]): Gap[] =>
   distinctBy(gaps, gap => JSON.stringify([gap.id, gap.scope.namespaces, remoteSourceOf(gap)]))
 
-/** What all builds of one snapshot share. */
+/** The state shared by all builds of one snapshot. */
 interface Builder {
   project: Project
   kubernetesVersion: string
   reuse: Reuse
   builds: Map<Kustomization, Build>
-  /** How many more objects may be built. Overlays that include each other can multiply them without end. */
+  /** The number of objects that may still be built. Nested overlays could otherwise multiply objects without limit. */
   room: number
 }
 
@@ -276,10 +306,7 @@ export function createKustomizeBuilder(
   }
 }
 
-/**
- * Builds a kustomization, or returns its earlier build. `parents` are the folders of the kustomizations that lead to
- * this one.
- */
+/** Builds a kustomization, or returns its cached build. `parents` lists the folders of the including kustomizations. */
 function* buildOnce(kustomization: Kustomization, parents: readonly string[], builder: Builder): Task<Build> {
   const empty = { resources: [], gaps: [] }
   const built =
@@ -291,11 +318,14 @@ function* buildOnce(kustomization: Kustomization, parents: readonly string[], bu
 
 interface Inclusion {
   parents: readonly string[]
-  /** A component is built without the resources that its patches are for, so these are not missing. */
+  /** True for a component that is built on its own. The objects that it patches are then expected to be missing. */
   isAlone: boolean
 }
 
-/** Adds the resources of a kustomization to `before`, and changes all of them. Only a component has resources before it. */
+/**
+ * Adds a kustomization's resources to `before`, and applies its components and changes to all of them. `before` is
+ * empty unless the kustomization is a component.
+ */
 function* buildOnTop(
   before: Build,
   kustomization: Kustomization,
@@ -342,7 +372,10 @@ function* buildTransformers(
   return built
 }
 
-/** All that a kustomization includes and generates, before its components and patches. undefined if there is no room for it. */
+/**
+ * Collects the resources that a kustomization includes and generates, before components and patches run. Returns
+ * undefined if they exceed the build limits.
+ */
 function* accumulateResources(
   before: Build,
   kustomization: Kustomization,
@@ -390,8 +423,8 @@ function includeRemote(gap: Gap, project: Project): Build {
 }
 
 /**
- * Applies a kustomization's own changes to the resources that it includes. A patch without a target to match fails the
- * build, unless this is a component that is built alone.
+ * Applies a kustomization's own changes to the resources that it includes. A patch that names a missing object fails
+ * the build, unless this is a component that is built alone.
  */
 function* applyChanges(
   before: Build,
@@ -421,8 +454,8 @@ function* applyChanges(
 }
 
 /**
- * Records a kustomization's changes in the gaps below it. The unknown objects of a gap also get the namespace and the
- * patches, so a diff has to compare these.
+ * Applies a kustomization's namespace to the scopes of its gaps, and adds its changes to their inputs. Those changes
+ * also affect a gap's unknown objects, so a diff must compare them.
  */
 function changeGaps(gaps: readonly Gap[], kustomization: Kustomization, project: Project): Gap[] {
   const { namespaces } = scopeOfDestination(kustomization.namespace)

@@ -14,8 +14,8 @@ const holdsDirective = (node: Node): boolean =>
     : node.type === 'sequence' && node.items.some(({ value }) => holdsDirective(value))
 
 /**
- * A patch as an object that other files can add fields to. kustomize only merges mappings here. It replaces the lists of
- * policies, roles and bindings, so their items are complete.
+ * Converts a patch into a partial object, whose mappings can get more fields from other files. List items count as
+ * complete, because kustomize replaces the lists of policies, roles and bindings instead of merging them.
  */
 export function toPartialMapping(root: MappingNode): MappingNode {
   const entries = root.entries.filter(entry => !isDirective(entry))

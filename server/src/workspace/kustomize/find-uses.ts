@@ -1,4 +1,4 @@
-/** Finds on what all overlays agree about each file. */
+/** Computes the `KustomizeUse` of each file from the built targets. */
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
@@ -11,7 +11,7 @@ import { resolvePath } from './kustomization.ts'
 import { applyKustomizeUse, type FindKustomizeUse, type KustomizeUse } from './kustomize-use.ts'
 import { withAddedLabels } from './labels.ts'
 
-/** Returns a function that tells for a file what all overlays that include it agree on, such as its namespace. */
+/** Creates a lookup for the settings, such as the namespace, that all overlays that include a file agree on. */
 export function findKustomizeUses(project: Project, { built }: Targets): FindKustomizeUse {
   const inclusions = built.flatMap(({ source, resources }) => {
     if (source === 'files') return []
@@ -20,7 +20,8 @@ export function findKustomizeUses(project: Project, { built }: Targets): FindKus
     )
     const accounts = new Set(written.map(({ namespace, name }) => `${namespace || 'default'}/${name}`))
     return resources.flatMap(({ object, namespace: written, labels }) => {
-      // An entry point also has plain files and charts, which no kustomization has labeled.
+      // Skip an entry point's plain files and charts. `addedLabels` is only set on objects that passed through a
+      // kustomization.
       if (source === 'entry point' && object.addedLabels === undefined) return []
       const namespace = written.replace(/\$\{[^{}]*\}/g, PLACEHOLDER)
       const uris = new Set([object.uri, ...(object.patches ?? []).map(patch => patch.object.uri)])
@@ -41,7 +42,10 @@ export function findKustomizeUses(project: Project, { built }: Targets): FindKus
   })
 }
 
-/** The objects of a file for the cluster of editor features. Policies keep their selectors, because edits are made to them. */
+/**
+ * Returns a file's objects with the overlays' common namespace and labels, for editor features. NetworkPolicies get no
+ * labels, because edits need their selectors as written.
+ */
 export function withKustomizeUse(file: SourceFile, use: KustomizeUse | undefined, reuse: Reuse) {
   if (!use) return listObjectsWithoutUse(file)
   const change = reuse(`use ${file.uri}`, [use], () =>

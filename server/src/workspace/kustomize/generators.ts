@@ -1,4 +1,7 @@
-/** "configMapGenerator" and "secretGenerator": kustomize 5.7, api/kv. Roles can list their names, and Flux reads their data. */
+/**
+ * Implements "configMapGenerator" and "secretGenerator" (kustomize 5.7, api/kv). Generated objects matter because roles
+ * can list their names, and Flux reads their data.
+ */
 import { memoizeByObject } from '../../base/memoize.ts'
 import { changeFieldAt, withTextFields } from '../../objects/changed-tree.ts'
 import { createKubernetesObject } from '../../objects/object.ts'
@@ -67,7 +70,7 @@ function createEmptyResource({ item, kind, hash }: DataGenerator, { object }: Ku
   return { ...toResource(createKubernetesObject({ ...object, apiVersion: 'v1', kind, root })), hash }
 }
 
-/** Puts the data into a generated ConfigMap or Secret. A value that comes from a file leads back to that file. */
+/** Fills in the data of a generated ConfigMap or Secret. A value that comes from a file is mapped back to that file. */
 function withData(resource: Resource, generator: DataGenerator, fileAt: FileAt): Resource {
   const { object } = resource
   const field = generator.kind === 'Secret' ? 'stringData' : 'data'
@@ -82,8 +85,8 @@ function withData(resource: Resource, generator: DataGenerator, fileAt: FileAt):
 }
 
 /**
- * Reads the keys and values of a generator. The content of a file that was not read is a placeholder. An editor keeps
- * such files as empty texts.
+ * Reads the keys and values of a generator. A missing or empty file yields a placeholder, because the editor stores
+ * files that it did not read as empty text.
  */
 function readData({ item, envs, files }: DataGenerator, fileAt: FileAt): (readonly [string, string])[] {
   const lines = envs.flatMap(path => (fileAt(path)?.text() || `=${PLACEHOLDER}`).match(/^[ \t]*[^#\s].*/gm) ?? [])

@@ -23,7 +23,7 @@ import { type Build, createGapForSource, withAssumptions } from './resource.ts'
 
 interface HelmChartItem {
   item: StructReader
-  /** kustomize takes the chart from here, and only downloads it if it is missing. */
+  /** The local folder in which kustomize looks for the chart before downloading it. */
   folder: string
   remote: RemoteChart | undefined
   valuesFiles: readonly string[]
@@ -42,7 +42,7 @@ export const listHelmChartItems = memoizeByObject(({ object }: Kustomization): H
   })
 })
 
-/** The files of the charts that are at hand, and their values. */
+/** Lists the files of a kustomization's local or downloaded charts, and its values files. */
 export const listHelmChartFiles = (kustomization: Kustomization, charts: Charts): string[] =>
   listHelmChartItems(kustomization).flatMap(({ folder, remote, valuesFiles }) => {
     const chart = charts.at(folder) ?? charts.downloaded(remote)
@@ -51,7 +51,7 @@ export const listHelmChartFiles = (kustomization: Kustomization, charts: Charts)
 
 type Files = { charts: Charts; fileAt: FileAt }
 
-/** Renders each item of "helmCharts". One whose chart or values are not at hand is a gap. */
+/** Renders each item of "helmCharts". An item becomes a gap if its chart or values are unavailable. */
 export function inflateCharts(
   kustomization: Kustomization,
   files: Files,
@@ -108,8 +108,8 @@ function createChartGap(
 }
 
 /**
- * The values for an item of "helmCharts", the weakest first. "valuesInline" overrides "valuesFile", and
- * "additionalValuesFiles" override both.
+ * Lists the values of a "helmCharts" item, lowest precedence first: "valuesFile", "valuesInline",
+ * "additionalValuesFiles".
  */
 function listValuesLayers(
   item: StructReader,

@@ -23,7 +23,9 @@ export const readImageChange = (item: StructReader): ImageChange => ({
   digest: item.text('digest'),
 })
 
-/** The changes of a kustomization, in order. Those of Flux or Argo CD replace an item with the same name. */
+/**
+ * Lists a kustomization's image changes, in order. A change from Flux or Argo CD replaces the item with the same name.
+ */
 export function listImageChanges({ object, edit }: Kustomization): ImageChange[] {
   const written = readImageChanges(createReader(object.root, []))
   const ofDeployer = edit
@@ -36,7 +38,10 @@ export function listImageChanges({ object, edit }: Kustomization): ImageChange[]
 const readImageChanges = (owner: StructReader): ImageChange[] =>
   owner.items('images').map(({ node, path }) => readImageChange(createReader(node, path)))
 
-/** Argo CD has the syntax of `kustomize edit set image`: "name:tag" or "name=newName:tag". */
+/**
+ * Parses an Argo CD image override, which uses the syntax of `kustomize edit set image`: "name:tag" or
+ * "name=newName:tag".
+ */
 function parseArgoImage(text: string): ImageChange {
   const [oldName = '', replacement] = text.split('=')
   const { name, tag, digest } = splitImage(replacement ?? oldName)
@@ -58,13 +63,13 @@ export function withChangedImages(resource: Resource, changes: readonly ImageCha
 function changeImage(image: string, change: ImageChange): string {
   const old = splitImage(image)
   if (old.name !== change.name && !matchesPattern(change.name, [old.name])) return image
-  // A new tag or digest removes both old ones.
+  // Setting a tag or digest clears both the old tag and the old digest.
   const hasNewVersion = change.newTag !== '' || change.digest !== ''
   const { tag, digest } = hasNewVersion ? { tag: change.newTag, digest: change.digest } : old
   return `${change.newName || old.name}${tag && `:${tag}`}${digest && `@${digest}`}`
 }
 
-/** A colon before the last slash belongs to the port of the registry. */
+/** Splits an image reference. A colon before the last slash starts the registry's port, not a tag. */
 function splitImage(image: string): { name: string; tag: string; digest: string } {
   const [reference = '', digest = ''] = image.split('@')
   const colon = reference.indexOf(':', reference.lastIndexOf('/') + 1)

@@ -10,11 +10,11 @@ export interface PatchResult {
   root: MappingNode
   /** The path whose value the operation has written or removed. */
   written: Path
-  /** The items of a list that have another index than before. */
+  /** The list items whose index changed. */
   moved: { from: Path; to: Path }[]
 }
 
-/** An operation, and what it has done on its way down the tree. */
+/** A patch operation, with the state that it accumulates while descending the tree. */
 interface Operation extends Omit<PatchResult, 'root' | 'written'> {
   op: string
   /** undefined for "remove". */
@@ -22,10 +22,13 @@ interface Operation extends Omit<PatchResult, 'root' | 'written'> {
   written: (string | number)[]
 }
 
-/** How far the later items of a list move, by the operation on an item before them. */
+/** The index shift that each operation causes for later list items. */
 const SHIFTS: Readonly<Record<string, number>> = { add: 1, replace: 0, remove: -1 }
 
-/** One operation of a JSON patch (RFC 6902). undefined if the path does not exist, and for "copy" and "move". */
+/**
+ * Applies one JSON patch operation (RFC 6902). Returns undefined if the path does not exist, and for the unsupported
+ * "copy" and "move".
+ */
 export function applyJsonPatch(root: MappingNode, fields: MappingNode): PatchResult | undefined {
   const op = textOfField(fields, 'op')
   const steps = textOfField(fields, 'path').split('/').slice(1)

@@ -13,7 +13,7 @@ import { nodeToValue } from '../../yaml/value.ts'
 import { versionInput } from '../gap-inputs.ts'
 import { createGapForSource } from './resource.ts'
 
-/** The parts of a kustomization.yaml that say what happens to other files. All paths are as `resolvePath` returns them. */
+/** A parsed kustomization.yaml. All paths are normalized by `resolvePath`. */
 export interface Kustomization {
   folder: string
   /** "" if it sets none. */
@@ -23,19 +23,22 @@ export interface Kustomization {
   labels: readonly AddedLabels[]
   annotations: AddedLabels['added']
   hasVars: boolean
-  /** The files and folders that it takes in. */
+  /** The included files and folders. */
   resources: readonly string[]
-  /** The folders of components, which change everything that this kustomization takes in. */
+  /** The folders of components, which can change all resources of this kustomization. */
   components: readonly string[]
   /** The files and folders in comments such as "#- ../network-policy", which users can enable. */
   commented: readonly string[]
   /** The files with patches and other changes. */
   patches: readonly string[]
-  /** The URLs, Git repositories and generators from which it gets more resources. */
+  /** The gaps for remote resources, remote components and generator plugins. */
   remote: readonly Gap[]
   isComponent: boolean
   object: KubernetesObject
-  /** Flux or Argo CD appends the "patches" of this struct. Many can edit the same folder, so each keeps its own results. */
+  /**
+   * Set if Flux or Argo CD edited the kustomization. `patches` is the struct whose "patches" are appended. Several
+   * applications can edit one folder, so each has its own cache.
+   */
   edit?: { object: KubernetesObject; patches: StructReader; reuse: Reuse }
 }
 
@@ -102,17 +105,16 @@ export function toKustomization(object: KubernetesObject): Kustomization {
   }
 }
 
-/** An item is a path, or a mapping with "path". URLs, and patches that are written into the list, are left out. */
+/**
+ * Resolves the local paths in a list whose items are strings or mappings with "path". Skips URLs and inline patches.
+ */
 const readLocalPaths = (list: unknown, uri: string): string[] =>
   asList(list).flatMap(item => {
     const path = typeof item === 'string' ? item : asText(asRecord(item).path)
     return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [resolvePath(uri, `../${path}`)]
   })
 
-/**
- * The gaps for what a kustomization gets from outside the files: remote resources, remote components and generator
- * plugins.
- */
+/** Lists the gaps for a kustomization's external inputs: remote resources, remote components and generator plugins. */
 function listRemoteGaps(field: (key: string) => unknown, generators: unknown, object: KubernetesObject): Gap[] {
   const listUrls = (key: string) =>
     asList(field(key))
@@ -121,7 +123,7 @@ function listRemoteGaps(field: (key: string) => unknown, generators: unknown, ob
   const title = formatFolderTitle(resolvePath(object.uri, '..'))
   return [
     ...['resources', 'bases'].flatMap(listUrls).map(url => createRemoteGap(url, toRemoteResources(url))),
-    // A component changes the resources around it, so it cannot be downloaded and built alone.
+    // A component changes its parent's resources, so it cannot be downloaded and built alone.
     ...listUrls('components').map(url => createRemoteGap(url, undefined)),
     ...asList(generators).map(() => createGapForSource(`the generators of ${title}`, { type: 'unsupported' })),
   ].map(gap => ({ ...gap, object }))
@@ -134,12 +136,13 @@ export const listKustomizationInputs = ({ resources, components, patches }: Kust
   ...patches,
 ]
 
-/** The name of a folder or file in texts: "overlays/prod". */
+/** Shortens a path to its last two segments for messages: "overlays/prod". */
 export const formatFolderTitle = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
 const createRemoteGap = (url: string, source: RemoteResources | undefined): Gap => ({
   ...createGapForSource(hideCredentials(url).replace(/\?.*/, ''), { type: 'remote', source }),
-  // The id lacks the text before an ambiguous "@", which can be the host and the path.
+  // The id hides the text before an ambiguous "@", which may be the host and path, so compare the full URL in that
+  // case.
   inputs: [versionInput(readRevision(url)), ...(hasAmbiguousLogin(url) ? [{ name: 'url', text: url }] : [])],
 })
 
@@ -198,9 +201,12 @@ const asRecord = (value: unknown): Record<string, unknown> =>
 
 const asText = (value: unknown): string => (typeof value === 'string' ? value : '')
 
-/** The path of a URI, without encoding, or of a file relative to it: "overlays/prod" and "../../base" to "base". */
+/**
+ * Decodes a URI into a normalized path, and resolves `relative` against it: "overlays/prod" and "../../base" give
+ * "base".
+ */
 export function resolvePath(uri: string, relative = ''): string {
-  // This runs several times for each file of a repository, and most paths have nothing to resolve.
+  // Fast path. This runs several times per file, and most paths are already normalized.
   if (!NEEDS_RESOLVING.test(uri)) {
     if (relative === '') return uri
     if (relative === '..' && uri !== '') return uri.slice(0, Math.max(uri.lastIndexOf('/'), 0))
@@ -210,17 +216,20 @@ export function resolvePath(uri: string, relative = ''): string {
     if (step === '..' && path.length > 0 && path.at(-1) !== '..') path.pop()
     else if (step !== '.') path.push(step)
   }
-  // macOS can list a name with its accents as characters of their own.
+  // Normalize Unicode, because macOS can list file names with decomposed accents.
   return path.join('/').normalize()
 }
 
 /** Matches a percent sign, a backslash, a character outside of ASCII, or a step "." or "..". */
 const NEEDS_RESOLVING = /[^ -$&-[\]-~]|(?:^|\/)\.\.?(?:\/|$)/
 
-/** The same for a folder, which can end with a slash. The top of a file system is "file://". */
+/** Like `resolvePath`, but removes a folder's trailing slash. The file system root becomes "file://". */
 export const folderPath = (uri: string): string => resolvePath(uri.replace(/(?<!:\/)\/$/, ''))
 
-/** Only such a URI has an encoding. In a path, "%20" is three characters. A single letter is a drive of Windows. */
+/**
+ * Checks whether a string is a URI, and thus percent-encoded. In a plain path, "%20" is literal. A single letter is a
+ * Windows drive, not a scheme.
+ */
 export const hasScheme = (uri: string): boolean => /^[a-z][a-z\d+.-]+:\//i.test(uri)
 
 function decodeUri(uri: string): string {
@@ -232,7 +241,7 @@ function decodeUri(uri: string): string {
   }
 }
 
-/** "a/b" to "a" and "a/b". */
+/** Turns "a/b" into ["a", "a/b"]. */
 export function listPathPrefixes(path: string): string[] {
   const folders: string[] = []
   for (let end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) folders.push(path.slice(0, end))

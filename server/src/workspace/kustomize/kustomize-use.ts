@@ -1,6 +1,7 @@
 /**
- * Completion, hovers and renaming work on the text of a file, with the names that are written there. They only need to know
- * on what all overlays agree. Problems and answers are about what each overlay builds instead.
+ * Describes how kustomizations use a file, limited to the settings on which all overlays agree. Completion, hovers and
+ * renaming need no more, because they work on the names as written. Diagnostics and answers use each overlay's full
+ * build instead.
  */
 import { inTargetNamespace } from '../../objects/applied-to.ts'
 import { changeFieldAt, replaceTexts } from '../../objects/changed-tree.ts'
@@ -11,32 +12,38 @@ import { hasPatchDirective, toPartialMapping } from './directives.ts'
 import { replaceSubjectAccounts } from './names.ts'
 
 export interface KustomizeUse {
-  /** The file contains patches: parts of objects, which no cluster receives as they are. */
+  /** True if the file contains patches, which are partial objects and are never applied directly. */
   isPatch: boolean
   /** The namespace that its objects get; "" if there is none, or if overlays set different ones. */
   namespace: string
   /** The labels that all overlays add. */
   labels: readonly AddedLabels[]
-  /** The service accounts of each overlay, as their files name them: "system/manager". For kustomize, no namespace is "default". */
+  /**
+   * The service accounts of each overlay, as written in their files: "system/manager". As in kustomize, a missing
+   * namespace counts as "default".
+   */
   accounts: readonly ReadonlySet<string>[]
 }
 
-/** undefined for a file that no kustomization takes in. */
+/** Returns undefined for a file that no kustomization includes. */
 export type FindKustomizeUse = (uri: string) => KustomizeUse | undefined
 
 /**
- * The object in the namespace that kustomize sets, and a patch as a part of an object, to which other files may add fields.
- * Returns the same object if nothing changes.
+ * Moves an object to the namespace that kustomize sets, and marks a patch as a partial object. Returns the same
+ * instance if nothing changes.
  */
 export function applyKustomizeUse(object: KubernetesObject, use: KustomizeUse | undefined): KubernetesObject {
   const moved = use ? inNamespace(object, use) : object.root
   const isPart = use?.isPatch || hasPatchDirective(object)
-  const root = isPart ? toPartialMapping(changeFieldAt(moved, ['metadata', 'name'], withoutPlaceholder)) : moved
+  const root = isPart ? toPartialMapping(changeFieldAt(moved, ['metadata', 'name'], maskDummyName)) : moved
   return root === object.root ? object : createKubernetesObject({ ...object, root })
 }
 
-/** kustomize ignores the name in a patch with a target, so people write "*" or "NOT_USED". */
-const withoutPlaceholder = replaceTexts(name => (/[^a-z\d.:-]/.test(name) ? PLACEHOLDER : name))
+/**
+ * Replaces a dummy name such as "*" or "NOT_USED" with a placeholder. kustomize ignores the name in a patch that has a
+ * target.
+ */
+const maskDummyName = replaceTexts(name => (/[^a-z\d.:-]/.test(name) ? PLACEHOLDER : name))
 
 /**
  * Moves an object into the namespace of its overlays, together with the subjects that name an account of the same build. If

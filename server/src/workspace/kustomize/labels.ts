@@ -51,8 +51,9 @@ export const withMetadata = (root: MappingNode, key: string, added: AddedLabels[
     : changeFieldAt(root, ['metadata', key], old => withTextFields(old?.type === 'mapping' ? old : undefined, added))
 
 /**
- * Whether a label gets a new value in fewer places than it was added to. kustomize 5.8 then changes the other places too, but
- * only those that share a node with the first, which depends on the order of its work.
+ * Checks whether a later label set overrides a label in fewer places than an earlier set added it to. The result is
+ * then unknown: kustomize 5.8 also changes other places that share the YAML node, which depends on its processing
+ * order.
  */
 export const overridesLabelsInPart = (earlier: readonly AddedLabels[], later: readonly AddedLabels[]): boolean =>
   later.some(({ to, added }) =>

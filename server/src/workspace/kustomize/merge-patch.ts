@@ -15,15 +15,18 @@ const MERGE_KEYS: readonly (readonly [list: RegExp, key: string])[] = [
 export const readPatchDirective = (node: Node | undefined): string =>
   node?.type === 'mapping' ? textOfField(node, '$patch') : ''
 
-/** What a merge has done so far. */
+/** The state accumulated during a merge. */
 interface Merge {
   /** The paths of the values that come from the patch. */
   written: Path[]
-  /** false where kustomize does not do what the patch says. */
+  /** False if the patch triggers a kustomize quirk that is not modeled here. */
   isPredictable: boolean
 }
 
-/** A strategic merge patch: kustomize 5.7, kyaml/yaml/merge2. undefined if only kustomize itself can tell the result. */
+/**
+ * Applies a strategic merge patch (kustomize 5.7, kyaml/yaml/merge2). Returns undefined if kustomize's result cannot be
+ * predicted.
+ */
 export function applyMergePatch(
   root: MappingNode,
   patch: MappingNode,
@@ -80,7 +83,7 @@ function mergeItemsByKey(
 ): SequenceNode {
   const identifyItem = (node: Node | undefined) => (node?.type === 'mapping' && textOfField(node, mergeKey)) || node
   const oldItems = new Map(old.items.map(item => [identifyItem(deref(item.value)), item]))
-  // The protocol is a second key of ports. If only some have one, kustomize drops changes or ports.
+  // Ports use the protocol as a second merge key. If only some ports set it, kustomize drops changes or ports.
   const protocols = new Set([...old.items, ...patch.items].map(({ value }) => createReader(value, []).text('protocol')))
   if (protocols.size > 1 || oldItems.size < old.items.length) merge.isPredictable = false
   const patchedItems = patch.items.flatMap((item, i) => {
@@ -93,12 +96,15 @@ function mergeItemsByKey(
   return { ...old, items: [...patchedItems, ...oldItems.values()] }
 }
 
-/** In a list, "$patch: replace" has to be an item of its own, and any other directive needs the key of an item next to it. */
+/**
+ * Checks whether a list item misuses "$patch". "replace" must be the item's only field, and any other directive needs a
+ * merge key next to it.
+ */
 function hasMisplacedDirective(item: Node): boolean {
   const directive = readPatchDirective(item)
   const isAlone = item.type === 'mapping' && item.entries.length === 1
   return directive !== '' && (directive === 'replace') !== isAlone
 }
 
-/** These fields only say which object a patch is for. */
+/** These fields identify the object to patch, and are not merged. */
 const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace']

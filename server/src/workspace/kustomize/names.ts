@@ -11,12 +11,12 @@ import { createKubernetesObject, type KubernetesObject } from '../../objects/obj
 import type { MappingNode } from '../../yaml/tree.ts'
 import type { Kustomization } from './kustomization.ts'
 import { overridesLabelsInPart, withAddedLabels, withMetadata } from './labels.ts'
-import { type ObjectName, type Resource, withNameKept, withRoot, withUnknownChange } from './resource.ts'
+import { type ObjectName, type Resource, withRenameRecorded, withRoot, withUnknownChange } from './resource.ts'
 
 /** kustomize 5.7, plugin/builtin/prefixtransformer */
 const KINDS_WITHOUT_PREFIX = ['CustomResourceDefinition', 'APIService', 'Namespace']
 
-/** The resource with the namespace, prefix, suffix, labels and annotations of a kustomization. */
+/** Applies a kustomization's namespace, prefix, suffix, labels and annotations to a resource. */
 export function renameResource(resource: Resource, kustomization: Kustomization): Resource {
   const { folder, prefix, suffix, labels, annotations } = kustomization
   const { kind = '' } = resource.object
@@ -39,7 +39,7 @@ export function renameResource(resource: Resource, kustomization: Kustomization)
     : { ...labeled, object: createKubernetesObject({ ...labeled.object, addedLabels: allLabels }) }
   const changed = overridesLabelsInPart(resource.labels, labels) ? withUnknownChange(noted, folder) : noted
   return {
-    ...(namespace === '' ? changed : withNameKept(resource, changed)),
+    ...(namespace === '' ? changed : withRenameRecorded(resource, changed)),
     prefixes: resource.prefixes + (prefix && `/${prefix}`),
     suffixes: resource.suffixes + (suffix && `/${suffix}`),
     namespace: namespace || resource.namespace,
@@ -47,7 +47,10 @@ export function renameResource(resource: Resource, kustomization: Kustomization)
   }
 }
 
-/** Of the subjects of a binding, only "default" moves without its ServiceAccount: kustomize 5.7, api/filters/namespace. */
+/**
+ * Moves an object to a namespace, together with binding subjects named "default". Other subjects only move with their
+ * ServiceAccount (kustomize 5.7, api/filters/namespace).
+ */
 const moveToNamespace = (object: KubernetesObject, namespace: string): MappingNode =>
   replaceSubjectAccounts(inTargetNamespace(object, namespace).root, ({ name }) =>
     name === 'default' ? { namespace, name } : undefined,

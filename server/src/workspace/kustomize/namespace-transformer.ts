@@ -5,7 +5,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { replaceSubjectAccounts } from './names.ts'
 import { canFieldMatter } from './patches.ts'
-import { type ObjectName, type Resource, withNameKept, withRoot, withUnknownChange } from './resource.ts'
+import { type ObjectName, type Resource, withRenameRecorded, withRoot, withUnknownChange } from './resource.ts'
 
 /** For each value of "setRoleBindingSubjects", the service accounts that get the namespace. */
 const MOVED_ACCOUNTS = new Map<string, (account: ObjectName) => boolean>([
@@ -18,8 +18,8 @@ const MOVED_ACCOUNTS = new Map<string, (account: ObjectName) => boolean>([
 const BUILT_IN_PATHS = ['metadata/namespace', 'subjects', 'subjects/namespace']
 
 /**
- * Moves a resource to the namespace in the transformer's own metadata. `paths` are those of its "fieldSpecs" that select
- * the resource. With "unsetOnly", a namespace that is written stays.
+ * Moves a resource to the namespace in the transformer's own metadata. `paths` comes from the "fieldSpecs" that select
+ * the resource. With "unsetOnly", an existing namespace is kept.
  */
 export function applyNamespaceTransformer(
   resource: Resource,
@@ -40,7 +40,7 @@ export function applyNamespaceTransformer(
   const root = replaceSubjectAccounts(moved.root, account =>
     isMovedAccount(account) && !(isUnsetOnly && account.namespace !== '') ? { ...account, namespace } : undefined,
   )
-  return withNameKept(resource, withRoot(resource, root))
+  return withRenameRecorded(resource, withRoot(resource, root))
 }
 
 function moveObject(

@@ -7,17 +7,18 @@ import { isDeepTree } from '../../yaml/deep.ts'
 import { keyName } from '../../yaml/key.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { canFieldMatter } from './patches.ts'
-import { createReferenceUpdater, describeRenamings } from './references.ts'
+import { createReferenceUpdater, serializeRenamings } from './references.ts'
 import { type Build, type Resource, withRoot, withUnknownChange } from './resource.ts'
 
 /**
- * The last steps, which kustomize only takes for the outermost folder: it appends hashes, updates references, replaces
- * variables and removes local objects (kustomize 5.7, api/internal/target, makeCustomizedResMap).
+ * Runs the final steps that kustomize applies only to the outermost kustomization: appends hashes, updates references
+ * and removes local-config objects (kustomize 5.7, api/internal/target, makeCustomizedResMap). Objects that use "vars"
+ * are marked as having an unknown change.
  */
 export function finishBuild(build: Build, folder: string, reuse: Reuse): Build {
   const { hasVars } = build
   const named = build.resources.map(withHash)
-  const finish = reuse(`output ${folder}`, [describeRenamings(named), hasVars], () => {
+  const finish = reuse(`output ${folder}`, [serializeRenamings(named), hasVars], () => {
     const withReferences = createReferenceUpdater(named, folder)
     return memoizeByObject((resource: Resource) => {
       const updated = withReferences(resource)
@@ -40,8 +41,8 @@ function isLocal({ root }: KubernetesObject): boolean {
 }
 
 /**
- * Whether the "vars" of kustomize can change an object. Variables such as $(NAME) are not evaluated. So an object is
- * uncertain if it has one in a field that an answer reads.
+ * Checks whether an object has a kustomize variable such as $(NAME) in a field that a query reads. "vars" are not
+ * evaluated, so such an object is uncertain.
  */
 function mayUseVar(resource: Resource): boolean {
   const { root, kind, document, patches } = resource.object

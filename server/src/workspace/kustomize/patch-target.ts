@@ -7,7 +7,10 @@ import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Resource } from './resource.ts'
 
-/** Whether the target of a patch selects a resource; undefined if only kustomize knows. kustomize 5.7, api/resmap: Select. */
+/**
+ * Checks whether a patch's target selects a resource (kustomize 5.7, api/resmap: Select). Returns undefined if a
+ * pattern or selector cannot be evaluated.
+ */
 export function isPatchTarget(
   patchTarget: StructReader,
   { object, names }: Resource,
@@ -58,7 +61,7 @@ const OPERATORS: Partial<Record<LabelOperator, string>> = {
   '!': 'DoesNotExist',
 }
 
-/** Selectors such as "app=web,tier notin (db),!old". */
+/** Evaluates a selector such as "app=web,tier notin (db),!old". Returns undefined if it is invalid or unsupported. */
 function matchesSelector(selector: string, pairs: Labels = new Map()): boolean | undefined {
   const requirements = parseLabelSelector(selector)
   if (!requirements?.every(({ operator }) => OPERATORS[operator])) return undefined

@@ -23,17 +23,17 @@ import { applyJsonPatch, type PatchResult } from './json-patch.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
 import { applyMergePatch, readPatchDirective } from './merge-patch.ts'
 import { isPatchTarget } from './patch-target.ts'
-import { type Resource, withNameForgotten, withNameKept, withRoot, withUnknownChange } from './resource.ts'
+import { type Resource, withNameForgotten, withRenameRecorded, withRoot, withUnknownChange } from './resource.ts'
 
 /** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
 export interface Patch {
-  /** Its file is missing or too large, so it can name any object. */
+  /** True if the patch file is missing or too large, so the patch may apply to any object. */
   isUnread?: boolean
   /** undefined if it cannot be read. */
   root: Node | undefined
   /** The item, with "target" and "options". */
   item: StructReader
-  /** Where it is written. */
+  /** The object that contains the patch's text, at the path `at`. */
   object: KubernetesObject
   at: Path
 }
@@ -43,7 +43,7 @@ interface PatchSources extends Pick<Project, 'documentsAt' | 'read'> {
   builtAt?(path: string): readonly KubernetesObject[] | undefined
 }
 
-/** The patches in one field of a kustomization. Many items can name the same large file, so they are read one by one. */
+/** Yields the patches in one field of a kustomization. It is lazy, because many items can name the same large file. */
 export function* readPatches(
   { object }: Pick<Kustomization, 'object'>,
   key: string,
@@ -60,7 +60,7 @@ export function* readPatches(
       continue
     }
     const documents = isInline ? parseInlinePatch(text, object, path) : readPatchFile(text, object, project)
-    // An editor keeps files without supported objects as empty texts. As patches, they only matter with a target.
+    // The editor stores files without supported objects as empty text. Such a patch only matters if it has a target.
     if (documents.every(({ document }) => document.text === '')) {
       const isUnread = text !== '' && documents.length === 0
       yield { root: text === '' ? node : undefined, item, object, at: path, isUnread }
@@ -89,7 +89,7 @@ const readPatchFile = (
     at: [],
   }))
 
-/** A document is one patch, or a List of them. */
+/** Converts a document into one patch, or into one patch per item if it is a List. */
 function toPatches({ document: { root, problems }, object, at }: PatchDocument, item: StructReader): Patch[] {
   if (!root || root.type === 'scalar') return []
   if (problems.length > 0 || isDeepTree(root)) return [{ root: undefined, item, object, at }]
@@ -100,12 +100,15 @@ function toPatches({ document: { root, problems }, object, at }: PatchDocument, 
 
 const isOldBoolean = ({ value, text }: ScalarNode) => typeof value === 'boolean' && !/^(?:true|false)$/i.test(text)
 
-/** kustomize reads YAML 1.2, in which "yes", "no", "on" and "off" are strings, and prints them in quotes. */
+/**
+ * Converts the YAML 1.1 booleans "yes", "no", "on" and "off" to strings. kustomize reads YAML 1.2, and prints these
+ * words in quotes.
+ */
 export const withWordsAsStrings = memoizeByObject((root: MappingNode) =>
   replaceScalars(root, node => (isOldBoolean(node) ? { ...node, value: node.text } : node)),
 )
 
-/** The resource after a patch; undefined if the patch deletes it. */
+/** Applies a strategic merge patch or JSON patch to a resource. Returns undefined if the patch deletes the resource. */
 export function applyPatch(resource: Resource, patch: Patch, folder: string): Resource | undefined {
   const { root, item } = patch
   const patchTarget = item.struct('target')
@@ -122,7 +125,7 @@ export function applyPatch(resource: Resource, patch: Patch, folder: string): Re
   return withPatchedValues(resource, withIdentityOf(root, merged.root, structAt(item, 'options')), values)
 }
 
-/** The kind and the name of a patch only replace those of the object if its options say so. */
+/** Copies the patch's kind and name to the object, if allowKindChange or allowNameChange is set. */
 function withIdentityOf(patch: MappingNode, root: MappingNode, options: StructReader): MappingNode {
   const fields = createReader(patch, [])
   const withKind = options.bool('allowKindChange') ? withTextAt(root, ['kind'], fields.text('kind')) : root
@@ -141,25 +144,25 @@ function passesTest(root: MappingNode, operation: MappingNode): boolean {
   return isSameJson(actual as Json, expected as Json)
 }
 
-/** The object that a patch without a target is for, if the build has none of this name. kustomize then fails. */
+/** Returns the kind and name in a patch without a target, if no resource matches them. kustomize then fails. */
 export function findMissingPatchTarget({ root, item }: Patch, resources: readonly Resource[]): string | undefined {
   if (item.given('target') || root?.type !== 'mapping' || resources.some(resource => isNamedBy(root, resource)))
     return undefined
   const kind = textOfField(root, 'kind')
-  // Objects of other kinds are not read, so they may be there.
+  // Objects of other kinds may exist without having been loaded.
   return isReadKind(kind) ? `${kind} ${structAt(createReader(root, []), 'metadata').text('name')}` : undefined
 }
 
-/** After "patchesJson6902", kustomize does not remember the name before, so references to it stay as they are. */
-export function applyPatchSilently(resource: Resource, patch: Patch, folder: string): Resource | undefined {
+/**
+ * Applies a patch without recording the previous name, as kustomize does for "patchesJson6902". References to that name
+ * are not updated.
+ */
+export function applyPatchWithoutNameHistory(resource: Resource, patch: Patch, folder: string): Resource | undefined {
   const after = applyPatch(resource, patch, folder)
   return after && withNameForgotten(resource, after)
 }
 
-/**
- * Whether a patch is meant for a resource. Without a target, a patch is for the object that has or had its kind and
- * name.
- */
+/** Checks whether a patch without a target matches a resource, by its kind and any current or earlier name. */
 function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolean {
   if (patch?.type !== 'mapping' || textOfField(patch, 'kind') !== object.kind) return false
   const metadata = createReader(patch, []).struct('metadata')
@@ -187,7 +190,7 @@ function applyOperations(resource: Resource, { items }: SequenceNode, { object, 
     root = result.root
     values = recordOrigins(resource, values, result, { path: result.written, object, at: [...at, i, 'value'] })
   }
-  return withNameKept(resource, withRoot(resource, root, values))
+  return withRenameRecorded(resource, withRoot(resource, root, values))
 }
 
 /** Adds the origin of a written value, and those of the list items that it has moved. A later origin replaces an earlier one. */
@@ -209,7 +212,7 @@ function recordOrigins(
 const withPatchedValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>
   withRoot(resource, root, [...(resource.object.patches ?? []), ...values])
 
-/** Most patches change these fields, which decide no request. The list is kept by hand. */
+/** Commonly patched fields that cannot affect a verdict. The list is maintained by hand. */
 const FIELDS_WITHOUT_EFFECT =
   /ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas|(?:repoURL|[rR]evision)$/
 

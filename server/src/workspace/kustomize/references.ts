@@ -22,8 +22,8 @@ const REFERENCES = [
   ['Secret', 'rules.resourceNames'],
 ] as const
 
-/** Equal for builds in which references are updated in the same way. */
-export const describeRenamings = (resources: readonly Resource[]): string => resources.map(describeNames).join()
+/** Returns a cache key that is equal for builds whose references are updated in the same way. */
+export const serializeRenamings = (resources: readonly Resource[]): string => resources.map(describeNames).join()
 
 const describeNames = memoizeByObject(({ object, names, prefixes, suffixes }: Resource): string =>
   JSON.stringify([object.apiVersion, object.kind, object.changedBy, names, prefixes, suffixes]),
@@ -31,9 +31,9 @@ const describeNames = memoizeByObject(({ object, names, prefixes, suffixes }: Re
 
 /** The objects of a build that were renamed or moved. */
 interface Renamings {
-  /** By each earlier kind and name: "Role reader". */
+  /** The renamed resources, keyed by each earlier kind and name: "Role reader". */
   targetsByName: ReadonlyMap<string, readonly { resource: Resource }[]>
-  /** The first and the last namespace of each object: "system shop". */
+  /** The original and final namespace of each object: "system shop". */
   moves: ReadonlySet<string>
   folder: string
 }
@@ -52,7 +52,10 @@ export function createReferenceUpdater(
   return resource => updateReferences(resource, renamings)
 }
 
-/** kustomize combines any earlier kind with any earlier name. After an unknown change, the current name can be an earlier one. */
+/**
+ * Lists the old names by which a resource can be referenced. kustomize combines any earlier kind with any earlier name.
+ * After an unknown change the current name also counts, because the change may have renamed the object.
+ */
 function listEarlierNames(referencedResource: Resource): { resource: Resource; key: string }[] {
   const names =
     referencedResource.object.changedBy === undefined ? referencedResource.names.slice(0, -1) : referencedResource.names
@@ -62,15 +65,19 @@ function listEarlierNames(referencedResource: Resource): { resource: Resource; k
   )
 }
 
-/** Updates the names by which an object refers to renamed ones, such as the subjects and the role of a binding. */
+/** Updates an object's references to renamed objects, such as a binding's subjects and roleRef. */
 function updateReferences(referrer: Resource, renamings: Renamings): Resource {
   const { object } = referrer
   const subjects = createReader(object.root, []).items('subjects')
   const subjectNamespaces = new Set(subjects.map(({ node }) => createReader(node, []).optionalText('namespace')))
   let changedBy: string | undefined
   function findNewName(kind: string, name: string, namespace = '') {
-    const referencedObjects = findTargets({ kind, name, namespace }, { referrer, subjectNamespaces }, renamings)
-    // If several objects can be meant, or an account has an unknown name, only kustomize knows the result.
+    const referencedObjects = findReferencedObjects(
+      { kind, name, namespace },
+      { referrer, subjectNamespaces },
+      renamings,
+    )
+    // Mark the result as unknown if the reference is ambiguous, or if a subject's ServiceAccount has an unknown change.
     if (new Set(referencedObjects.map(referencedObject => readObjectName(referencedObject).name)).size > 1)
       changedBy = renamings.folder
     if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= referencedObjects[0]?.changedBy
@@ -92,8 +99,11 @@ function updateReferences(referrer: Resource, renamings: Renamings): Resource {
   return changedBy === undefined ? changed : withUnknownChange(changed, changedBy)
 }
 
-/** The renamed objects that a reference can mean. Only a subject of a binding can name one in another namespace. */
-function findTargets(
+/**
+ * Finds the renamed objects that a reference can resolve to. Only a binding's subject can reference an object in
+ * another namespace.
+ */
+function findReferencedObjects(
   { kind, name, namespace }: ObjectName & { kind: string },
   { referrer, subjectNamespaces }: { referrer: Resource; subjectNamespaces: ReadonlySet<string | undefined> },
   { targetsByName, moves }: Renamings,
@@ -105,7 +115,8 @@ function findTargets(
     (referencedResource.object.kind === 'ServiceAccount' &&
       subjectNamespaces.has(readObjectName(referencedResource.object).namespace))
   const visible = (targetsByName.get(`${kind} ${name}`) ?? []).map(({ resource }) => resource).filter(isVisible)
-  // The namespace of a reference means the one in the files, if any object started there. Otherwise it means the final one.
+  // Match the reference's namespace against original namespaces if any object started there, and otherwise against
+  // final namespaces.
   const isWritten =
     moves.has(`${namespace} ${home}`) ||
     visible.some(referencedResource => findFirstNamespace(referencedResource) === namespace)
@@ -113,7 +124,7 @@ function findTargets(
   const inNamespace = visible.filter(
     referencedResource => namespace === '' || namespaceOfTarget(referencedResource) === namespace,
   )
-  return findClosestTargets(referrer, inNamespace).map(referencedResource => referencedResource.object)
+  return findClosestCandidates(referrer, inNamespace).map(referencedResource => referencedResource.object)
 }
 
 /** Represents the namespace of cluster-scoped objects. */
@@ -125,10 +136,10 @@ const findNamespace = ({ object, names }: Resource, at = -1): string =>
 const findFirstNamespace = (resource: Resource): string => findNamespace(resource, 0)
 
 /**
- * Narrows down the objects that a reference can mean. Of several objects that had a name, a reference means the one
- * that got the same prefixes and suffixes last.
+ * Resolves an ambiguous reference by keeping the candidates whose most recent prefixes and suffixes match the
+ * referrer's.
  */
-function findClosestTargets(referrer: Resource, referencedResources: readonly Resource[]): readonly Resource[] {
+function findClosestCandidates(referrer: Resource, referencedResources: readonly Resource[]): readonly Resource[] {
   let closest = referencedResources
   for (const canBeEmpty of [true, false]) {
     const agree = (a: string, b: string) =>

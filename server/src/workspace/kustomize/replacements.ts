@@ -17,7 +17,7 @@ import { isPatchTarget } from './patch-target.ts'
 import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withNameForgotten, withRoot, withUnknownChange } from './resource.ts'
 
-/** The resources after an item of "replacements". `folder` is that of the kustomization. */
+/** Applies one item of "replacements" to all resources. `folder` is the kustomization's folder. */
 export function applyReplacements(resources: readonly Resource[], patch: Patch, folder: string): readonly Resource[] {
   const { root } = patch
   if (!root) return resources.map(resource => withUnknownChange(resource, folder))
@@ -34,7 +34,7 @@ export function applyReplacements(resources: readonly Resource[], patch: Patch, 
   }, resources)
 }
 
-/** The results of a replacement for each value, so that an edit of another object builds nothing again. */
+/** Caches a replacement's results per source value, so that editing an unrelated object rebuilds nothing. */
 const getResultCache = memoizeByObject((_: Node) => memoizeLast(() => new WeakMap<Resource, Resource>()))
 
 /**
@@ -48,7 +48,9 @@ function readSource(
   const given = replacement.optionalText('sourceValue')
   if (given !== undefined) return { node: createScalarNode(given), key: JSON.stringify(given) }
   const source = structAt(replacement, 'source')
-  const [match, ...others] = resources.filter(resource => resource.optional === undefined && hasId(resource, source))
+  const [match, ...others] = resources.filter(
+    resource => resource.optional === undefined && matchesSource(resource, source),
+  )
   if (!match || others.length > 0 || match.object.kind === 'Secret' || !isFinalObject(match.object)) return undefined
   const field = fieldAt(match.object.root, splitPath(source.text('fieldPath') || 'metadata.name'))
   const node = field && partOfField(field, structAt(source, 'options'))
@@ -56,10 +58,9 @@ function readSource(
 }
 
 /**
- * Whether a resource is the source of a replacement. A source is selected by exact names, also by those that it had
- * before.
+ * Checks whether a resource matches the source of a replacement. The name must exactly equal a current or earlier name.
  */
-function hasId({ object, names }: Resource, source: StructReader): boolean {
+function matchesSource({ object, names }: Resource, source: StructReader): boolean {
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
   const fits = (key: string, value: string | undefined) => source.text(key) === '' || source.text(key) === value
   return (
@@ -79,7 +80,7 @@ function partOfField(field: Node, options: StructReader): Node | undefined {
 
 const readIndex = (options: StructReader): number => options.integer('index') ?? 0
 
-/** "a.[name=x.y].[b.c].d\.e" to "a", "[name=x.y]", "b.c" and "d.e". */
+/** Splits a field path: "a.[name=x.y].[b.c].d\.e" gives "a", "[name=x.y]", "b.c" and "d.e". */
 function splitPath(path: string): string[] {
   const steps = path.match(/\[[^\]]*\]|(?:\\\.|[^.])+/g) ?? []
   return steps.map(step => (/^\[[^=]*\]$/.test(step) ? step.slice(1, -1) : step.replaceAll('\\.', '.')))
@@ -93,7 +94,10 @@ function selectsItem(step: string, item: Node | undefined, index: number, { isPa
   return field?.type === 'scalar' && (isPattern ? containsMatch(wanted, field.text) : field.text === wanted)
 }
 
-/** Only words and anchors are understood. Another pattern selects nothing, so the change is unknown. */
+/**
+ * Matches a regular expression that consists only of literal text and anchors. Other patterns match nothing, which
+ * makes the change unknown.
+ */
 function containsMatch(pattern: string, text: string): boolean {
   return /^\^?[\w.:/-]*\$?$/.test(pattern) && `^${text}$`.includes(pattern)
 }
@@ -139,7 +143,9 @@ function replaceTargets(
   return changed
 }
 
-/** undefined if only kustomize knows. */
+/**
+ * Checks whether a resource matches "select" and no item of "reject". Returns undefined if that cannot be evaluated.
+ */
 function isSelectedBy(patchTarget: StructReader, resource: Resource): boolean | undefined {
   const select = patchTarget.struct('select')
   const isSelected = select ? isPatchTarget(select, resource, { byAnyName: true }) : false
@@ -148,17 +154,17 @@ function isSelectedBy(patchTarget: StructReader, resource: Resource): boolean | 
   return rejections.includes(undefined) ? undefined : isSelected
 }
 
-/** A value on its way into the fields that a path selects. */
+/** The state of writing one value to all fields that a path selects. */
 interface Writing {
   value: Node
   options: StructReader
-  /** The paths of the fields that got it. */
+  /** The paths of the fields written so far. */
   paths: Path[]
 }
 
 /**
- * The resource with a value written at a field path. Returns undefined where kustomize fails, or creates an item of a
- * list.
+ * Writes a value at a field path of a resource. Returns undefined if kustomize would fail, or would create a list item,
+ * which is unsupported.
  */
 function withField(
   resource: Resource,
@@ -174,7 +180,7 @@ function withField(
   return withNameForgotten(resource, withRoot(resource, root, [...(resource.object.patches ?? []), ...origins]))
 }
 
-/** Writes a replacement's value into a tree. `path` leads to `node`, and `steps` lead on from there. */
+/** Writes a replacement's value into a tree. `path` is the path of `node`, and `steps` is the remaining path. */
 function writeBelow(node: Node | undefined, steps: readonly string[], path: Path, writing: Writing): Node | undefined {
   const [step, ...rest] = steps
   if (node === undefined && writing.options.bool('create') !== true) return undefined
@@ -204,7 +210,10 @@ function writeIntoItems(list: SequenceNode, [step, ...rest]: [string, ...string[
   return { ...list, items: list.items.map((item, i) => ({ ...item, value: values[i] ?? item.value })) }
 }
 
-/** The node that a replacement writes. A scalar keeps its type, and a new one gets that of its text. */
+/**
+ * Creates the node that a replacement writes. An existing string stays a string. Otherwise a scalar's type is inferred
+ * from its text.
+ */
 function createNewValue(old: Node | undefined, value: Node, options: StructReader): Node | undefined {
   if (value.type !== 'scalar') return old?.type === 'scalar' || options.text('delimiter') !== '' ? undefined : value
   if (old !== undefined && old.type !== 'scalar') return undefined
@@ -215,7 +224,10 @@ function createNewValue(old: Node | undefined, value: Node, options: StructReade
     : { ...createScalarNode(text, old), value: resolvePlainScalar(text) }
 }
 
-/** An index outside of the parts adds one at that end. */
+/**
+ * Replaces one delimited part of a string, following the options "delimiter" and "index". An index out of range
+ * prepends or appends the part.
+ */
 function withPart(old: string, part: string, options: StructReader): string {
   const delimiter = options.text('delimiter')
   if (delimiter === '') return part

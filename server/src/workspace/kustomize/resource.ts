@@ -8,28 +8,34 @@ import { createKubernetesObject, isFinalObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 
-/** An object on its way through kustomizations. */
+/** An object, with the state that a build tracks for it. */
 export interface Resource {
   object: KubernetesObject
-  /** The name in its file, and each that it got since. Patches and references can use any of them. */
+  /** The name history, starting with the name in the file. Patches and references can use earlier names. */
   names: readonly (ObjectName & { kind: string | undefined })[]
   /** The namespace that a kustomization has set last; "" if none has. */
   namespace: string
   labels: readonly AddedLabels[]
-  /** The prefixes and suffixes that its name got, each after a slash. */
+  /** The name prefixes and suffixes added so far, each preceded by a slash. */
   prefixes: string
   suffixes: string
-  /** For an object of a generator: what kustomize appends to its name last. */
+  /** Only set for generated objects: the hash suffix to append at the end of the build, or "" if it is disabled. */
   hash?: string
-  /** It is from "helmCharts". kustomize 5.8 passes the namespace to Helm, and no longer sets it in such objects. */
+  /**
+   * True if the object comes from "helmCharts". kustomize 5.8 passes the namespace to Helm instead of setting it on
+   * such objects.
+   */
   isInflated?: boolean
-  /** It is disabled: this file or folder is next to a kustomization, or in one of its comments, but is not included. Or it is the template of a chart's test. */
+  /**
+   * Set if the resource is disabled. It is the path of the "optional part" to enable: a file or folder that a
+   * kustomization omits or names only in a comment, an unused component, or a chart's test template.
+   */
   optional?: string
-  /** What its build takes for granted. An answer that reads the object states it. */
+  /** The assumptions made to build the object. Answers that read the object list them. */
   assumptions?: readonly string[]
 }
 
-/** What `kubectl kustomize` prints for a folder, as far as the files show it. */
+/** The output of `kubectl kustomize` for a folder, as far as it can be computed from the files. */
 export interface Build {
   resources: readonly Resource[]
   /** The objects of generators, without their hashes. They are not among the resources. */
@@ -37,9 +43,9 @@ export interface Build {
   gaps: readonly Gap[]
   /** The folder of a kustomization with a patch that was not read, which can change any object. */
   unreadPatchIn?: string | undefined
-  /** Texts such as $(NAME) may be replaced. */
+  /** True if a kustomization defines "vars", so text such as $(NAME) may be replaced. */
   hasVars?: boolean
-  /** What is taken for granted for all of the resources. */
+  /** The assumptions that apply to all resources. */
   assumptions?: readonly string[]
 }
 
@@ -73,7 +79,7 @@ function readName({ root, path }: KubernetesObject): ObjectName {
   return { namespace: metadata?.text('namespace') ?? '', name: metadata?.text('name') ?? '' }
 }
 
-/** The resource with other content. If its name changes, the earlier names are remembered. */
+/** Returns a copy of a resource with new content. A new name is appended to the name history. */
 export function withRoot(resource: Resource, root: MappingNode, patches = resource.object.patches): Resource {
   if (root === resource.object.root) return resource
   const kind = createReader(root, []).text('kind') || resource.object.kind
@@ -89,7 +95,7 @@ export function withRoot(resource: Resource, root: MappingNode, patches = resour
   return { ...resource, object, names: isRenamed ? [...resource.names, readNameAndKind(object)] : resource.names }
 }
 
-/** The resource after a change whose result only kustomize knows. */
+/** Marks a resource as changed in a way that cannot be computed. `folder` names the source of the change. */
 export const withUnknownChange = (resource: Resource, folder: string): Resource => ({
   ...resource,
   object: createKubernetesObject({ ...resource.object, changedBy: folder }),
@@ -98,11 +104,17 @@ export const withUnknownChange = (resource: Resource, folder: string): Resource 
 export const withAssumptions = (resource: Resource, assumptions: readonly string[]): Resource =>
   assumptions.length === 0 ? resource : { ...resource, assumptions: [...(resource.assumptions ?? []), ...assumptions] }
 
-/** Some changes count as a renaming even if the name stays the same. Subjects then get the namespace of their account. */
-export const withNameKept = (before: Resource, after: Resource): Resource =>
+/**
+ * Records a rename even if the name did not change, as kustomize does for some changes. Binding subjects then get the
+ * namespace of their ServiceAccount.
+ */
+export const withRenameRecorded = (before: Resource, after: Resource): Resource =>
   after.names === before.names ? { ...after, names: [...after.names, readNameAndKind(after.object)] } : after
 
-/** After other changes, kustomize does not remember the name before, so references to it stay as they are. */
+/**
+ * Drops the previous name from the history, as kustomize does for some changes. References to that name are then not
+ * updated.
+ */
 export const withNameForgotten = (before: Resource, after: Resource): Resource =>
   after.names === before.names ? after : { ...after, names: [...before.names.slice(0, -1), ...after.names.slice(-1)] }
 
@@ -115,7 +127,7 @@ const unreadGap = memoizeByObject(
     id: `unread ${path}`,
     reason: `${path.split('/').slice(-2).join('/')}, which was not read (${unreadReason})`,
     cause: { type: 'unread' },
-    // An unread manifest can have any object. An unread link to a folder more likely leads to the output of a build.
+    // An unread manifest can contain any object. An unread link to a folder more likely points to build output.
     scope: isManifestFileName(path) ? IN_ALL_NAMESPACES : IN_TARGET,
   }),
 )

@@ -6,7 +6,10 @@ import { isPatchTarget } from './patch-target.ts'
 import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
 
-/** They only change the number of replicas and the names of generated objects, unless they are told other fields. */
+/**
+ * These transformers only change replica counts and the names of generated objects, unless "fieldSpecs" names other
+ * fields.
+ */
 const TRANSFORMERS_WITHOUT_EFFECT = ['ReplicaCountTransformer', 'HashTransformer']
 const METADATA_TRANSFORMERS = new Map([
   ['LabelTransformer', 'labels'],
@@ -14,8 +17,8 @@ const METADATA_TRANSFORMERS = new Map([
 ])
 
 /**
- * Applies an item of "transformers" to a resource. Only namespaces, images, labels and annotations are applied. Any other one that can
- * matter is an unknown change.
+ * Applies an item of "transformers" to a resource. Only namespace, image, label and annotation transformers are
+ * supported. Any other transformer that can matter is recorded as an unknown change.
  */
 export function applyTransformer(resource: Resource, { root }: Patch, folder: string): Resource {
   const transformer = createReader(root, [])
@@ -57,7 +60,10 @@ const FIELD_LISTS = [
   'replicas',
 ]
 
-/** The resource after an item of "configurations" or "labels", which can name further fields for labels and names. */
+/**
+ * Marks a resource as having an unknown change if an item of "configurations" or "labels" has custom field specs for a
+ * field that can matter.
+ */
 export function applyConfiguration(resource: Resource, { root }: Patch, folder: string): Resource {
   const configuration = createReader(root, [])
   const isChanged = [configuration, ...configuration.items('nameReference').map(({ node }) => createReader(node, []))]
@@ -66,7 +72,10 @@ export function applyConfiguration(resource: Resource, { root }: Patch, folder: 
   return isChanged ? withUnknownChange(resource, folder) : resource
 }
 
-/** Flux's references to generated objects are followed by their written names. */
+/**
+ * Field specs that can be ignored. Flux's references to generated objects are resolved by their original names, so they
+ * need no update.
+ */
 const HARMLESS_PATH = /(?:(?:values|substitute)From\/name|\/image|\/replicas)$/
 
 const canSpecMatter = (resource: Resource, spec: StructReader): boolean =>

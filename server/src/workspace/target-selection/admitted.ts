@@ -1,4 +1,4 @@
-/** What kube-apiserver stores of the policies in a cluster. */
+/** Determines which of a cluster's policies kube-apiserver would store. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { memoize } from '../../base/memoize.ts'
@@ -12,16 +12,19 @@ import { structAt } from '../gitops/kinds.ts'
 import type { ServerSettings } from '../options.ts'
 
 export interface AdmittedPolicies {
-  /** With the policies of one analyzer that kube-apiserver accepts, and that no later one replaces. */
+  /** The cluster with the analyzer's policies that kube-apiserver accepts and that no later duplicate replaces. */
   accepted: Cluster
-  /** As if it accepted all. */
+  /** The cluster as it would be if kube-apiserver accepted all policies. */
   asIfAccepted: Cluster
   rejected: readonly KubernetesObject[]
-  /** The rejected and the replaced ones. */
+  /** The policies that were rejected, or replaced by a duplicate. */
   leftOut: ReadonlySet<KubernetesObject>
 }
 
-/** Questions, edits, problems and diffs all get their policies from here, so that they agree. */
+/**
+ * Returns the policies that kube-apiserver would store. Queries, edits, diagnostics and diffs all use this function, so
+ * that they agree.
+ */
 export const admittedPolicies = (
   cluster: Cluster,
   analyzer: Analyzer,
@@ -29,9 +32,9 @@ export const admittedPolicies = (
 ): AdmittedPolicies => cluster.memo(createStore)(analyzer)(JSON.stringify({ version, gates, bucketPermission }))
 
 /**
- * Works out which policies kube-apiserver would store, once for each analyzer and each JSON of server settings. Of
- * objects with the same name the last valid one stays, and a rejected one has no effect. `asIfAccepted` lets an answer
- * tell whether a rejection matters.
+ * Computes which policies kube-apiserver would store, cached per analyzer and JSON-encoded server settings. Among
+ * duplicates in a file, the last valid object wins. A rejected object has no effect, and `asIfAccepted` lets an answer
+ * check whether the rejection matters.
  */
 const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
   memoize((analyzer: Analyzer) =>
@@ -43,9 +46,9 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
           manifests,
           anyPolicy,
         )
-      // The answer about a mount has its own step for a driver that is rejected.
+      // Answers about volume mounts report a rejected CSIDriver themselves.
       const isRejected = (object: KubernetesObject) =>
-        analyzer.id !== 'csi-driver' && !object.isStored && object.memo(rejections)(analyzer)(settings)
+        analyzer.id !== 'csi-driver' && !object.isStored && object.memo(createRejectionTest)(analyzer)(settings)
       const rejected = objects.filter(isRejected)
       const asIfAccepted = clusterOf(latestObjects(objects))
       const valid =
@@ -71,10 +74,11 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
   )
 
 /**
- * Whether kube-apiserver rejects an object, for each analyzer and each JSON of settings. An unknown field is only
- * dropped, as it is for clients without strict validation. Templates are taken as written.
+ * Checks whether kube-apiserver rejects an object, cached per analyzer and JSON-encoded settings. An unknown field is
+ * only dropped, as for clients without strict validation. Unrendered templates and objects with unknown changes count
+ * as accepted.
  */
-const rejections = (object: KubernetesObject) =>
+const createRejectionTest = (object: KubernetesObject) =>
   memoize((analyzer: Analyzer) =>
     memoize(
       (settings: string) =>
@@ -89,7 +93,10 @@ const rejections = (object: KubernetesObject) =>
     ),
   )
 
-/** A role that no file has may be anywhere, but a rejected one is known to grant nothing. */
+/**
+ * Replaces a rejected role with an empty role, and drops other rejected objects. A missing role would count as unknown,
+ * but a rejected role is known to grant nothing.
+ */
 function withoutEffect(object: KubernetesObject): KubernetesObject[] {
   if (object.kind !== 'Role' && object.kind !== 'ClusterRole') return []
   const entries = object.root.entries.filter(({ key }) => !['rules', 'aggregationRule'].includes(keyName(key)))
@@ -97,8 +104,8 @@ function withoutEffect(object: KubernetesObject): KubernetesObject[] {
 }
 
 /**
- * If a file has several objects with the same name, kubectl applies the last one over the others. But kube-apiserver rejects a
- * change of roleRef, so a binding can only be replaced by one for the same role.
+ * Removes duplicates within each file, keeping the last object as kubectl apply does. A binding only replaces a binding
+ * for the same role, because kube-apiserver rejects changes to roleRef.
  */
 function latestObjects(objects: readonly KubernetesObject[]): KubernetesObject[] {
   const last = new Map<string | undefined, KubernetesObject>()
@@ -117,7 +124,10 @@ function roleRefOf({ root, path }: KubernetesObject): string {
   return `${roleRef.text('kind')} ${roleRef.text('name')}`
 }
 
-/** undefined if others can be applied next to it: a template can choose between objects with the same name. */
+/**
+ * Returns the key for detecting duplicates within a file. Returns undefined for unnamed and embedded objects, and in a
+ * template, whose conditions can choose between objects with the same name.
+ */
 function identityInFile(object: KubernetesObject): string | undefined {
   const metadata = createReader(object.root, object.path).struct('metadata')
   const name = metadata?.text('name')
@@ -125,7 +135,7 @@ function identityInFile(object: KubernetesObject): string | undefined {
   return [object.uri, object.kind, metadata?.text('namespace'), name].join(' ')
 }
 
-/** Does the slow part of `admittedPolicies` with pauses. */
+/** Warms the cache of `admittedPolicies`. Yields regularly to keep the editor responsive. */
 export const validatePolicies = (
   cluster: Cluster,
   analyzer: Analyzer,
@@ -133,14 +143,14 @@ export const validatePolicies = (
 ): Task<void> => cluster.memo(createValidation)(analyzer)(JSON.stringify({ version, gates, bucketPermission }))()
 
 /**
- * Fills the cache of `createStore` with pauses, because validating thousands of objects at once would block the editor.
+ * Fills the cache of `createStore` in batches, because validating thousands of objects at once would block the editor.
  */
 const createValidation = (cluster: Cluster) =>
   memoize((analyzer: Analyzer) =>
     memoize((settings: string) =>
       onceTask(function* () {
         for (const [i, object] of cluster.deployed(analyzer).objects.entries()) {
-          if (!object.isStored) object.memo(rejections)(analyzer)(settings)
+          if (!object.isStored) object.memo(createRejectionTest)(analyzer)(settings)
           if (i % 20 === 19) yield
         }
         cluster.memo(createStore)(analyzer)(settings)

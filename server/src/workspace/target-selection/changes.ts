@@ -1,4 +1,7 @@
-/** A diff has no participant. Its question is the changed objects, and an object is relevant if one answer reads it together with them. */
+/**
+ * Decides which objects are relevant to a diff. A diff has no participants, so an object is relevant if some query
+ * would read it together with a changed object.
+ */
 
 import { namesLabels } from '../../analyzers/network-policy/reads.ts'
 import { createRoleTest, ROLES_AND_BINDINGS, readRoleName } from '../../analyzers/rbac/reads.ts'
@@ -30,13 +33,16 @@ const isNetworkPolicy = ({ kind = '' }: KubernetesObject): boolean => NETWORK_PO
 /** Whether network policies can select an object by its labels. */
 const isSelectable = (object: KubernetesObject): boolean => object.kind === 'Namespace' || isWorkload(object)
 
-/** The kinds of the policies that can be relevant to changes of these objects. */
+/** Lists the policy kinds that can be relevant to these changed objects. */
 export const listKindsForChanges = (changed: readonly DeployedObject[]): string[] => [
   ...(changed.some(({ object }) => isRbacObject(object) || listUses(object).length > 0) ? ROLES_AND_BINDINGS : []),
   ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
 ]
 
-/** Tests whether an object is relevant to the changed ones. `targets` can have roles that aggregate others. */
+/**
+ * Creates a predicate for objects that are relevant to the changed objects. `targets` is searched for bindings and
+ * aggregated roles.
+ */
 export function createChangeTest(changed: readonly DeployedObject[], targets: readonly Target[]): ReadTest {
   const changedObjects = new Set(changed.map(({ object }) => object))
   const accountBindings = findBindingsOfAccounts(changed, targets)
@@ -54,7 +60,10 @@ function listUses(object: KubernetesObject): AccountUse[] {
   return listAccountUses({ writtenWorkloads: workloads, tokenSecrets })
 }
 
-/** The bindings of the accounts that changed workloads and token Secrets have. A chart can be in any namespace. */
+/**
+ * Finds the bindings of the service accounts that changed workloads and token Secrets use. A chart can be installed in
+ * any namespace, so its accounts match by name alone.
+ */
 function findBindingsOfAccounts(changed: readonly DeployedObject[], targets: readonly Target[]): Set<KubernetesObject> {
   const accounts = new Set(
     changed.flatMap(({ object, target }) =>
@@ -74,7 +83,7 @@ function findBindingsOfAccounts(changed: readonly DeployedObject[], targets: rea
   )
 }
 
-/** The role of a changed binding is relevant, and so is a binding of a changed role. */
+/** Creates a predicate that matches the roles of changed bindings, and the bindings of changed roles. */
 function createRbacChangeTest(changed: readonly KubernetesObject[], targets: readonly Target[]) {
   const aggregated = targets.flatMap(listAggregatedRoles)
   const isRoleOfChangedBinding = createRoleTest(changed.filter(isBindingObject).map(readRoleName), aggregated)
@@ -86,7 +95,10 @@ function createRbacChangeTest(changed: readonly KubernetesObject[], targets: rea
     isBindingObject(object) ? grantsChangedRole(readRoleName(object)) : isRoleOfChangedBinding(object)
 }
 
-/** The pods that a changed policy is about are relevant. So is a policy that is about changed pods, or about those of a changed policy. */
+/**
+ * Creates a predicate that matches the workloads and Namespaces that a changed policy refers to. It also matches
+ * policies that refer to a changed workload or Namespace, or to pods that a changed policy selects.
+ */
 function createNetworkChangeTest(changed: readonly DeployedObject[]): (candidate: DeployedObject) => boolean {
   const policies = changed.filter(({ object }) => isNetworkPolicy(object))
   const selectedPods = policies.flatMap(policy =>
@@ -94,8 +106,8 @@ function createNetworkChangeTest(changed: readonly DeployedObject[]): (candidate
   )
   const affected = [...changed.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
   return candidate => {
-    if (isNetworkPolicy(candidate.object)) return affected.some(selectable => isAbout(candidate, selectable))
-    return isSelectable(candidate.object) && policies.some(policy => isAbout(policy, candidate))
+    if (isNetworkPolicy(candidate.object)) return affected.some(selectable => refersTo(candidate, selectable))
+    return isSelectable(candidate.object) && policies.some(policy => refersTo(policy, candidate))
   }
 }
 
@@ -105,8 +117,11 @@ const listWorkloads = memoizeByObject((target: Target): DeployedObject[] =>
     .map(object => ({ object, target })),
 )
 
-/** The pods of a chart can be in any namespace, so a policy is only about them if it names their labels. */
-function isAbout(policy: DeployedObject, selectable: DeployedObject): boolean {
+/**
+ * Checks whether a policy refers to a workload or Namespace, by naming its labels or by selecting it. Only labels count
+ * for a chart's pods, because they can be in any namespace.
+ */
+function refersTo(policy: DeployedObject, selectable: DeployedObject): boolean {
   const { object, target } = selectable
   if (listLabels(object).some(labels => namesLabels(policy.object, labels))) return true
   const hasOwnNamespace = !isAssumedNamespace(readObjectName(object).namespace, target)
@@ -123,7 +138,7 @@ function listLabels(object: KubernetesObject): Labels[] {
   return [...workloads, ...namespaces].map(({ labels }) => labels)
 }
 
-/** What policies can see of a workload. A new image changes nothing for them. */
+/** Serializes the fields of a workload that matter to policies, so that changes such as a new image are ignored. */
 export const serializePods = (object: KubernetesObject): string =>
   JSON.stringify(
     getClusterPart(object).workloads.map(({ labels, ports, hostNetwork }) => [

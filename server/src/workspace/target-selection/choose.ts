@@ -1,4 +1,4 @@
-/** Step 2: the targets that are about the question. */
+/** Step 2 of target selection: chooses the targets that a query is about. */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { isChart } from '../charts/chart-target.ts'
@@ -10,18 +10,19 @@ import { canSelectEnd, describeEnd, isInNamespace, listNetworkPolicies } from '.
 import { hasAnyParticipant, isAboutEverything, mayHaveParticipant, type Query } from './query.ts'
 
 /**
- * Returns the targets that the user has selected, or else those that have what the question names, or else those with
- * a role or policy that can decide it. If there are none, the question gets no verdict.
+ * Returns the first non-empty list among: the targets that the user selected, the targets that have or may have a
+ * participant, and the targets with a role or policy that can decide the query. If all are empty, the query gets no
+ * verdict.
  */
 export function chooseTargets(listed: ListedTargets, query: Query): readonly Target[] {
   if (listed.selected.length > 0) return listed.selected
   const targets = listed.targets.filter(isEnabled)
-  const having = targets.filter(
+  const withParticipant = targets.filter(
     target =>
       hasAnyParticipant(target, query) ||
       query.participants.some(participant => mayHaveParticipant(target, participant)),
   )
-  if (having.length > 0) return having
+  if (withParticipant.length > 0) return withParticipant
   const isOpen = ({ files }: Target) => files.has(listed.openFile ?? '')
   const deciding = targets.filter(target => canDecide(target, query))
   const nearby = deciding.filter(target => isOpen(target) || !isOnlyInOtherNamespaces(target, query))
@@ -29,12 +30,12 @@ export function chooseTargets(listed: ListedTargets, query: Query): readonly Tar
 }
 
 /**
- * Whether all roles and bindings of a target are in namespaces that a request does not name. They cannot change its
- * answer, and a platform has thousands.
+ * Checks whether all of a target's roles and bindings are in namespaces that the request does not name. Such targets
+ * cannot change the answer, and a platform repository can have thousands.
  */
 function isOnlyInOtherNamespaces(target: Target, { request }: Query): boolean {
   if (!request || !('verb' in request) || !request.namespace) return false
-  // A gap can contain a binding for any namespace, and a chart can be installed into any.
+  // A gap can contain a binding for any namespace, and a chart can be installed in any namespace.
   if (target.gaps.length > 0 || isChart(target)) return false
   const places = listParticipants(request).map(({ namespace }) => namespace)
   return appliedObjects(target)
@@ -42,6 +43,7 @@ function isOnlyInOtherNamespaces(target: Target, { request }: Query): boolean {
     .every(object => ![ANYWHERE, request.namespace, ...places].includes(findDeployedNamespace(object, target)))
 }
 
+/** Checks whether a target that has no participant still has roles, bindings or policies that can decide the query. */
 function canDecide(target: Target, query: Query): boolean {
   const { analyzer, participants } = query
   if (isAboutEverything(query))
@@ -53,7 +55,10 @@ function canDecide(target: Target, query: Query): boolean {
   )
 }
 
-/** A role or binding without a namespace can be in any, except in a chart: the question tells nothing about its release. */
+/**
+ * Checks whether a target has a Role or RoleBinding in a namespace. An object without a namespace counts, except in a
+ * chart, because nothing in the query suggests that the chart is installed there.
+ */
 function hasRbacIn(namespace: string | undefined, target: Target): boolean {
   return appliedObjects(target).some(object => {
     if (object.kind !== 'Role' && object.kind !== 'RoleBinding') return false

@@ -13,14 +13,14 @@ export interface ChosenCluster {
   targets: readonly Target[]
   /** The optional parts that are enabled. */
   parts: readonly string[]
-  /** Each object, with the path of the target or the optional part that has to be applied to get it. */
+  /** Maps each object to the path of the target or optional part that provides it. */
   sources: ReadonlyMap<KubernetesObject, string>
   read(): Cluster
 }
 
 /**
- * Joins targets into one cluster that can be asked. It is kept with the snapshot, so that a second question reads
- * no object again. `parts` are enabled.
+ * Merges targets into one cluster to query, with the optional `parts` enabled. The result is cached per snapshot, so
+ * later queries do not read the objects again.
  */
 export function joinTargets(
   snapshot: Snapshot,
@@ -29,7 +29,7 @@ export function joinTargets(
 ): ChosenCluster {
   const { numberOf, reuse } = snapshot.memo(createClusterStore)
   return reuse(JSON.stringify([targets.map(numberOf), parts]), [], () => {
-    const sources = once(() => sourcesIn(targets, parts))
+    const sources = once(() => mapObjectsToSources(targets, parts))
     const read = () => {
       const objects = [...sources().keys(), ...targets.flatMap(({ embedded = [] }) => embedded)]
       const gaps = targets.flatMap(target => target.gaps)
@@ -48,7 +48,10 @@ export function joinTargets(
   })
 }
 
-/** Whether a cluster has exactly the objects of the files. It then shares what is read from them with the editor's features. */
+/**
+ * Checks whether a cluster consists of exactly the objects as written. It can then reuse `snapshot.written()` and share
+ * its caches with the editor features.
+ */
 export function isAsWritten(snapshot: Snapshot, objects: readonly KubernetesObject[], gaps: readonly Gap[]): boolean {
   const { plainFiles, files, entryFiles } = snapshot.project()
   if (gaps.length > 0 || plainFiles.length < files.length || entryFiles().length > 0) return false
@@ -61,10 +64,10 @@ function createClusterStore(_: Snapshot) {
 }
 
 /**
- * Maps each object of the targets to where it comes from. If several targets have an object, the first counts,
- * and optional parts come last. All copies of a Namespace stay, because their labels add up.
+ * Maps each object of the targets to its source path. Among duplicates the first target wins, and optional parts have
+ * the lowest precedence. Duplicate Namespaces are all kept, because their labels are merged.
  */
-function sourcesIn(targets: readonly Target[], parts: readonly string[]): ChosenCluster['sources'] {
+function mapObjectsToSources(targets: readonly Target[], parts: readonly string[]): ChosenCluster['sources'] {
   const sources = new Map<KubernetesObject, string>()
   const owners = new Map<string | undefined, string>()
   const add = ({ object }: Resource, source: string) => {

@@ -1,22 +1,22 @@
 /**
- * Decides which targets a question is about. A repository has more than one cluster runs: overlays for each stage,
- * examples, tests and old releases. `explain`, `allow`, `permissions`, `reach` and the editor run five steps. `check` and `diff` have
- * no query, and only share the grouping.
+ * Target selection decides which targets a query is evaluated against. A repository contains more than any single
+ * cluster runs: overlays for each stage, examples, tests and old releases. `explain`, `allow`, `permissions`, `reach`
+ * and the editor run five steps. `check` and `diff` have no query, and only share the grouping.
  *
- * The question `list secrets --as shop/web` in this repository goes as follows:
+ * For example, take the query `list secrets --as shop/web` in this repository:
  *
  *     overlays/dev, overlays/prod   kustomizations that both have the account shop/web
  *     e2e/old-release.yaml          a plain file with the same account
  *     platform/roles                plain files with the ClusterRole that the account is bound to
- *     examples/flux                 an entry point of Flux with nothing in the namespace shop
+ *     examples/flux                 a Flux entry point with nothing in the namespace shop
  *
  * 1. List: all five are targets.
  * 2. Choose: the overlays and e2e/old-release.yaml have the account.
- * 3. Rank: the plain file repeats objects of the overlays, so it loses. It is a note if it answers differently.
+ * 3. Rank: the plain file duplicates objects of the overlays, so it loses. It gets a note if its verdict differs.
  * 4. Group: the overlays define the same objects, so they are two clusters. platform/roles joins each of them.
- * 5. Compare: both clusters have the account, so both are asked. If they disagree, the answer is "depends".
+ * 5. Compare: both clusters have the account, so both are evaluated. If they disagree, the answer is "depends".
  *
- * For `list secrets --as blog/web`, nothing is chosen, and there is no verdict. README.md lists where the steps guess.
+ * For `list secrets --as blog/web`, no target is chosen, so there is no verdict. README.md lists the heuristics.
  */
 
 import type { Participant } from '../../analyzers/reads.ts'
@@ -34,11 +34,14 @@ import { type ListedTargets, listTargetsFor } from './list.ts'
 import { bindsAccount, hasParticipant, mayHaveParticipant, type Query, withAddressesResolved } from './query.ts'
 import { rankTargets, without } from './rank.ts'
 
-/** The clusters to ask. They are alternatives. */
+/** The result of target selection: the alternative clusters to evaluate. */
 export interface TargetSelection {
-  /** At least one. */
+  /** Never empty. */
   clusters: readonly ChosenCluster[]
-  /** No target is about the question. The only cluster then has all of them, to find similar names and gaps. */
+  /**
+   * True if no target is relevant to the query. `clusters` then has one cluster with all enabled targets, for finding
+   * similar names and gaps.
+   */
   isEmpty: boolean
   /** False if there are more possible clusters than were tried. */
   isComplete: boolean
@@ -46,13 +49,13 @@ export interface TargetSelection {
   selected: readonly Target[]
   /** The enabled Flux and Argo CD entry points in the files. */
   entryPoints: readonly Target[]
-  /** What is in none of the clusters, and could change the answer of this one. */
+  /** Returns the targets that are in no selected cluster, but could change the answer of `shown`. */
   leftOut(shown: ChosenCluster): LeftOut[]
-  /** The clusters to ask if all of `clusters` allow a request that was denied. */
+  /** Returns the clusters to try if all of `clusters` allow a request that is known to have been denied. */
   fallbacks(): Task<ChosenCluster[]>
 }
 
-/** Runs the five steps that the top of this file describes. Each `yield` is a pause for the language server. */
+/** Runs the five steps described at the top of this file. Each `yield` lets the language server handle other work. */
 export function* selectTargets(snapshot: Snapshot, asked: Query, options: ExplainOptions): Task<TargetSelection> {
   const listed = yield* listWithOpenFile(snapshot, asked, options)
   const query = withAddressesResolved(asked, listed.targets)
@@ -100,7 +103,7 @@ function* listWithOpenFile(snapshot: Snapshot, query: Query, options: ExplainOpt
   return withoutOpenFile.targets.some(hasAccount) ? withoutOpenFile : listed
 }
 
-/** The cluster of a group, with the optional parts that step 1 has enabled. */
+/** Builds the cluster for a group, with the optional parts that step 1 enabled. */
 export const joinGroup = (snapshot: Snapshot, group: TargetGroup): ChosenCluster =>
   joinTargets(
     snapshot,
@@ -109,8 +112,8 @@ export const joinGroup = (snapshot: Snapshot, group: TargetGroup): ChosenCluster
   )
 
 /**
- * Keeps the groups that have most of what the question names. This is step 5. An overlay with both ends of a connection
- * is meant, and not one that lacks an end. Of those that have as many, the ones whose gaps may have the most stay.
+ * Runs step 5: keeps the groups that have the most participants. For example, an overlay with both ends of a connection
+ * wins over an overlay with one end. Ties are broken by the participants that gaps may contain.
  */
 function findGroupsToCompare(groups: readonly TargetGroup[], query: Query): TargetGroup[] {
   const participants = query.participants.filter(isNamedParticipant)
@@ -124,7 +127,8 @@ function findGroupsToCompare(groups: readonly TargetGroup[], query: Query): Targ
   const canHave: ParticipantTest = (target, participant) =>
     hasParticipant(target, participant) || mayHaveParticipant(target, participant)
   const best = keepMost(keepMost(groups, hasParticipant), canHave)
-  // One that lacks the binding is still asked, because that can be the fault. But it is not shown or edited first.
+  // A group without a binding is still evaluated, because the missing binding can be the bug. Sort it last, so that it
+  // is not shown or edited first.
   return best.sort((a, b) => countParticipants(b, bindsAccount) - countParticipants(a, bindsAccount))
 }
 

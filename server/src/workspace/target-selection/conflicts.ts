@@ -19,7 +19,7 @@ import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
 import { isEntryPoint, type Target } from '../target.ts'
 
-/** A target, or a file or application that may be a part of one. */
+/** A target, or a file or application that may become part of a target. */
 type Definer = Pick<Target, 'path' | 'resources'> & { release?: string }
 
 /** The kinds that answers about requests depend on. */
@@ -28,8 +28,8 @@ const KINDS = new Set([...NETWORK_POLICY_KINDS, 'Namespace', 'Service', ...ROLES
 export const isReadKind = (kind: string): boolean => KINDS.has(kind)
 
 /**
- * Returns a key that is equal for two objects that one cluster cannot have at once. Returns undefined for kinds that answers
- * do not read, and for an object in an unrendered template, whose conditions can choose between several with that name.
+ * Returns an object's identity in a cluster, for detecting duplicates. Returns undefined for kinds that queries do not
+ * read, and in an unrendered template, whose conditions can choose between objects with the same name.
  */
 export function identifyInCluster(object: KubernetesObject): string | undefined {
   const { kind = '', apiVersion } = object
@@ -39,26 +39,28 @@ export function identifyInCluster(object: KubernetesObject): string | undefined 
 }
 
 /**
- * What a target defines. Two targets conflict if they have different values for one key. The value for an
- * object is the path of its target, so equal copies conflict too. The value for a label of a Namespace is its own.
+ * The conflict keys of a target. Two targets conflict if they have different values for the same key. An object's value
+ * is the path of its target, so even identical copies conflict. A Namespace label's value is the label value, so equal
+ * labels do not conflict.
  */
 type Definitions = ReadonlyMap<string, string>
 
 export type ListDefinitions<T = Target> = (target: T) => Definitions
 
-/** Whether an answer reads an object of a target. */
+/** Checks whether evaluating the query reads this object of a target. */
 export type ReadTest = (object: KubernetesObject, target: Target) => boolean
 
 const listAllDefinitions = memoizeByObject((target: Definer): Definitions => {
   const definitions = listDefinitions(target, () => true)
-  // Two releases of a chart are only listed as alternatives, even if their objects have different names.
+  // Two releases of one chart are always alternatives, so make them conflict even if their objects have different
+  // names.
   const { path, release } = target
   return release === undefined ? definitions : new Map([...definitions, [`release of ${path}`, release]])
 })
 
 /**
- * The definitions that count for one answer. People repeat objects in folders that they apply together, so plain files
- * only conflict on what the answer reads. Built targets conflict on any object.
+ * Creates a function that lists a target's conflict keys for one query. Folders that are applied together often contain
+ * duplicates, so plain files only conflict on objects that the query reads. Built targets conflict on all their keys.
  */
 export const createDefinitionLister = (isRead: ReadTest): ListDefinitions =>
   memoize((target: Target) =>
@@ -68,7 +70,8 @@ export const createDefinitionLister = (isRead: ReadTest): ListDefinitions =>
 function listDefinitions({ path, resources }: Definer, counts: (object: KubernetesObject) => boolean): Definitions {
   const applied = resources.filter(({ optional }) => optional === undefined)
   const boundAccounts = new Set(applied.flatMap(({ object }) => object.memo(listBoundAccounts)))
-  // Two that define an account and bind it are two installations, also if their bindings have different names.
+  // A ServiceAccount only conflicts if both targets also bind it. That indicates two installations, even if the
+  // bindings have different names.
   const isUnboundAccount = (object: KubernetesObject) =>
     object.kind === 'ServiceAccount' && !boundAccounts.has(readObjectName(object).name)
   return new Map(
@@ -84,6 +87,7 @@ function listBoundAccounts({ kind, root }: KubernetesObject): string[] {
   return subjects.filter(subject => subject.text('kind') === 'ServiceAccount').map(subject => subject.text('name'))
 }
 
+/** Returns the conflict keys and values of one resource (see `Definitions`). `path` is the path of its target. */
 function defineResource({ object, names }: Resource, path: string): [key: string, value: string][] {
   const identity = object.memo(identifyInCluster)
   if (identity === undefined) return accountsOfOperator(object).map(account => [`ServiceAccount ${account}`, path])
@@ -94,9 +98,9 @@ function defineResource({ object, names }: Resource, path: string): [key: string
   if (!isNamespaced(object)) return [[identity, path]]
   return [
     [identity, path],
-    // An object without a namespace can be applied to that of any other.
+    // An object without a namespace conflicts with an object of the same kind and name in any namespace.
     [`${object.kind} ${name}`, namespace === '' ? path : IN_A_NAMESPACE],
-    // Overlays that only rename the objects of a file select each other's pods.
+    // Overlays that only rename the same source object also conflict, because they would select each other's pods.
     [`${object.uri} ${namespace}/${names[0]?.name}`, path],
   ]
 }
@@ -105,17 +109,23 @@ const readLabels = ({ root }: KubernetesObject) => [
   ...(createReader(root, []).struct('metadata')?.textMap('labels') ?? []),
 ]
 
-/** What decides the conflicts of an object apart from its name. If an edit changes it, the groups must be found again. */
+/**
+ * Serializes the fields other than the name that affect an object's conflicts. If an edit changes the result, the
+ * groups must be recomputed.
+ */
 export function serializeDefinitions(object: KubernetesObject): string {
   return (object.kind === 'Namespace' ? readLabels(object).sort() : object.memo(listBoundAccounts)).join()
 }
 
 const NAMESPACE_LABEL = 'label of Namespace'
 
-/** No path has this character. */
+/** A sentinel that cannot collide with a path. */
 const IN_A_NAMESPACE = '\0'
 
-/** Tests whether a target repeats an object of these ones. Other labels of a Namespace do not make it a copy. */
+/**
+ * Creates a predicate for targets that duplicate an object of `originals`. Conflicting Namespace labels do not count as
+ * duplication.
+ */
 export function createRepetitionTest(
   originals: readonly Target[],
   definitionsOf: ListDefinitions = listAllDefinitions,
@@ -131,10 +141,13 @@ export function createRepetitionTest(
     )
 }
 
-/** Targets without a conflict. */
+/** Targets that can share a cluster. */
 export type TargetGroup = readonly Target[]
 
-/** Step 4 without a question, for `check` and `diff`: every object counts, and each target is in at least one group. */
+/**
+ * Runs step 4 without a query, for `check` and `diff`. Every object counts for conflicts, and each target is in at
+ * least one group.
+ */
 export function* groupAllTargets(targets: readonly Target[]): Task<TargetGroup[]> {
   const rest = targets.filter(target => !isEntryPoint(target))
   const sets = rest.length === 0 ? [] : (yield* findCompatibleSets(rest)).sets
@@ -142,14 +155,16 @@ export function* groupAllTargets(targets: readonly Target[]): Task<TargetGroup[]
 }
 
 export interface CompatibleSets<T> {
-  /** Each is as large as possible, and has its targets in their given order. */
+  /** Each set is maximal, and keeps its targets in input order. */
   sets: T[][]
   /** False if a limit has stopped the search. */
   isComplete: boolean
 }
 
 interface Search<T> {
-  /** All combinations of these are found. For the others it is enough that each is in one set. */
+  /**
+   * Selects the targets for which all combinations are enumerated. Every other target only has to appear in one set.
+   */
   isRelevant?(target: T): boolean
   /** Default: every object counts. */
   definitionsOf?: ListDefinitions<T>
@@ -157,7 +172,10 @@ interface Search<T> {
   mostSets?: number
 }
 
-/** The sets of targets without a conflict. Of two that conflict, a set takes the earlier one unless it is made for the other. */
+/**
+ * Finds maximal sets of targets without conflicts. Each set is seeded with a combination of relevant targets, or with
+ * targets that are in no set yet, and is then filled greedily in input order.
+ */
 export function* findCompatibleSets<T extends Definer>(
   targets: readonly T[],
   search: Search<T> = {},
@@ -190,7 +208,7 @@ export function* findCompatibleSets<T extends Definer>(
 const mostSetsFor = (targets: readonly Definer[]): number =>
   Math.max(2, INPUT_LIMITS.builtObjects / targets.reduce((sum, { resources }) => sum + resources.length, 1))
 
-/** Takes each target that has no conflict with an earlier one. */
+/** Greedily picks each target that does not conflict with a target picked earlier. */
 function takeCompatible<T>(targets: readonly T[], definitions: ReadonlyMap<T, Definitions>): Set<T> {
   const defined = new Map<string, string>()
   const taken = new Set<T>()
@@ -203,7 +221,7 @@ function takeCompatible<T>(targets: readonly T[], definitions: ReadonlyMap<T, De
   return taken
 }
 
-/** The maximal independent sets of the graph of conflicts, by the algorithm of Bron and Kerbosch with a pivot. */
+/** Enumerates the maximal independent sets of the conflict graph, using the Bron-Kerbosch algorithm with pivoting. */
 function* findAllSets<T>(
   targets: readonly T[],
   definitions: ReadonlyMap<T, Definitions>,
@@ -212,7 +230,7 @@ function* findAllSets<T>(
   const conflicts = findConflicts(targets, definitions)
   const haveConflict = (a: T, b: T) => conflicts.get(a)?.has(b) === true
   const sets: T[][] = []
-  // Dead ends give no set, so they have a limit too.
+  // Also limit the steps, because dead ends take time without producing a set.
   let steps = most * most
 
   function* extend(taken: readonly T[], open: readonly T[], tried: readonly T[]): Task<boolean> {
@@ -238,7 +256,7 @@ function* findAllSets<T>(
   return { sets: sets.slice(0, most), isComplete }
 }
 
-/** Maps each target to those that it conflicts with. One without a conflict is not in the map. */
+/** Builds the conflict graph as an adjacency map. Targets without conflicts are omitted. */
 function findConflicts<T>(targets: readonly T[], definitions: ReadonlyMap<T, Definitions>): Map<T, Set<T>> {
   const allDefinitions = targets.flatMap(target =>
     Array.from(definitions.get(target) ?? [], ([key, value]) => ({ target, key, value })),
@@ -256,18 +274,19 @@ function findConflicts<T>(targets: readonly T[], definitions: ReadonlyMap<T, Def
 }
 
 /**
- * If clusters/dev/apps and clusters/prod/apps conflict, so does everything in clusters/dev and clusters/prod. This is a
- * heuristic, so it needs the same layout on both sides: apps/shop and platform/roles can share an object by accident.
+ * Extends conflicts to parallel folders: if clusters/dev/apps and clusters/prod/apps conflict, everything in
+ * clusters/dev conflicts with everything in clusters/prod. This heuristic requires the same layout on both sides,
+ * because apps/shop and platform/roles can share an object by accident.
  */
 function withParallelFolders<T extends Definer>(definitions: ReadonlyMap<T, Definitions>): ReadonlyMap<T, Definitions> {
   const firstDefinitions = new Map<string, { target: T; value: string }>()
-  // Maps each of the folders that exclude each other to the first of them.
+  // Maps each folder to the first folder of its mutually exclusive set.
   const firstParallels = new Map<string, string>()
   for (const [target, pairs] of definitions) {
     for (const [key, value] of pairs) {
       const first = firstDefinitions.get(key) ?? { target, value }
       firstDefinitions.set(key, first)
-      const [earlier, later] = first.value === value ? [] : partingFolders(first.target.path, target.path)
+      const [earlier, later] = first.value === value ? [] : findDivergingFolders(first.target.path, target.path)
       if (earlier === undefined || later === undefined) continue
       const firstParallel = firstParallels.get(earlier) ?? firstParallels.get(later) ?? earlier
       for (const folder of [earlier, later]) if (!firstParallels.has(folder)) firstParallels.set(folder, firstParallel)
@@ -281,8 +300,11 @@ function withParallelFolders<T extends Definer>(definitions: ReadonlyMap<T, Defi
   return new Map(Array.from(definitions, ([target, pairs]) => [target, new Map([...pairs, ...defineFolders(target)])]))
 }
 
-/** "a/dev/x" and "a/prod/x" to "a/dev" and "a/prod"; none if more than this one step differs. */
-function partingFolders(first: string, second: string): string[] {
+/**
+ * Returns the folders at which two paths diverge: "a/dev" and "a/prod" for "a/dev/x" and "a/prod/x". Returns an empty
+ * list unless exactly one segment differs and it is not the last.
+ */
+function findDivergingFolders(first: string, second: string): string[] {
   const [a, b] = [first.split('/'), second.split('/')]
   const end = a.findIndex((step, i) => step !== b[i]) + 1
   const hasSameLayout = end < a.length && a.slice(end).join() === b.slice(end).join()

@@ -1,4 +1,4 @@
-/** What a target contains, as far as the choice of targets needs it. */
+/** Reads the objects and namespaces of a target for target selection. */
 
 import { csiDriverReads } from '../../analyzers/csi-driver/reads.ts'
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
@@ -14,19 +14,22 @@ import { readObjectName } from '../kustomize/resource.ts'
 import type { Target } from '../target.ts'
 import { isApplied } from '../target.ts'
 
-/** The namespace of an object that can be applied to any. */
+/** Stands for the namespace of an object that can be applied to any namespace. */
 export const ANYWHERE = ''
 
 export const canBeSameNamespace = (a: string, b: string): boolean =>
   a === b || [a, b].some(namespace => namespace === ANYWHERE || hasPlaceholder(namespace))
 
-/** Without what is disabled, and with the objects in the strings of others. */
+/** Returns a target's enabled objects, including objects embedded in strings. */
 export const appliedObjects = memoizeByObject((target: Target): KubernetesObject[] => [
   ...target.resources.flatMap(resource => (isApplied(resource, target) ? resource.object : [])),
   ...(target.embedded ?? []),
 ])
 
-/** The namespace of a release is only assumed, unless the user has set it. */
+/**
+ * Returns an object's namespace, or `ANYWHERE` if it is missing, has a placeholder, or is a release namespace that the
+ * user did not set.
+ */
 export function findDeployedNamespace(object: KubernetesObject, target: Target): string {
   const { namespace } = readObjectName(object)
   return isAssumedNamespace(namespace, target) || hasPlaceholder(namespace) ? ANYWHERE : namespace
@@ -44,7 +47,7 @@ export const READS: Partial<Record<AnalyzerId, Reads>> = {
 export const listPolicyKinds = (analyzer: AnalyzerId | undefined): readonly string[] =>
   (analyzer && READS[analyzer]?.kinds) ?? []
 
-/** Whether answers of an analyzer read objects of this kind. Without an analyzer, every kind is of interest. */
+/** Checks whether an analyzer reads objects of this kind. Without an analyzer, every kind counts. */
 export function isKindRead(analyzer: AnalyzerId | undefined, object: KubernetesObject): boolean {
   if (analyzer === undefined) return true
   if (listPolicyKinds(analyzer).includes(object.kind ?? '') || READS[analyzer]?.isReadIfNamed(object)) return true

@@ -1,4 +1,4 @@
-/** Step 4: the targets that share a cluster. */
+/** Step 4 of target selection: groups targets into clusters. */
 
 import type { Task } from '../../base/task.ts'
 import { isEntryPoint, type Target } from '../target.ts'
@@ -14,31 +14,37 @@ export interface Grouping {
 }
 
 /**
- * Combines the winners into clusters. An entry point of Flux or Argo CD is a cluster of its own. The rest is joined by
- * the relevant targets, in every combination without a conflict.
+ * Groups the ranked targets into the clusters to evaluate. Each Flux or Argo CD entry point is a cluster of its own. Other
+ * targets are combined in every way that has no conflict: overlays/dev and overlays/prod are two clusters, and a folder
+ * of shared roles joins both.
  */
 export function* groupTargets(ranking: Ranking, query: Query): Task<Grouping> {
   const { winners, required, joinedEntryPoints } = ranking
-  const { groups, isComplete } = yield* groupRest(ranking, query)
-  const joined = joinedEntryPoints.flatMap(entryPoint => groups.map(group => [entryPoint, ...group]))
-  const allGroups = [
-    ...winners.filter(isEntryPoint).map(entryPoint => [entryPoint]),
-    ...(joinedEntryPoints.length > 0 ? joined : groups),
-  ]
-  const hasAny = (group: TargetGroup, wanted: readonly Target[]) => wanted.some(target => group.includes(target))
-  return {
-    groups: allGroups.filter(group => hasAny(group, winners) && (required.length === 0 || hasAny(group, required))),
-    isComplete,
-  }
+  const entryPointGroups = winners.filter(isEntryPoint).map(entryPoint => [entryPoint])
+  const { groups: otherGroups, isComplete } = yield* groupRest(ranking, query)
+  const groups = [...entryPointGroups, ...joinEntryPoints(otherGroups, joinedEntryPoints)]
+    .filter(group => includesAny(group, winners))
+    .filter(group => required.length === 0 || includesAny(group, required))
+  return { groups, isComplete }
 }
 
+/** Pairs each group with each entry point that defines the query's service account but lacks its binding. */
+function joinEntryPoints(groups: readonly TargetGroup[], entryPoints: readonly Target[]): readonly TargetGroup[] {
+  if (entryPoints.length === 0) return groups
+  return entryPoints.flatMap(entryPoint => groups.map(group => [entryPoint, ...group]))
+}
+
+const includesAny = (group: TargetGroup, targets: readonly Target[]): boolean =>
+  targets.some(target => group.includes(target))
+
+/** Groups the winners that are not entry points, together with the other targets that are relevant to the query. */
 function* groupRest({ winners, others, required, joinedEntryPoints }: Ranking, query: Query): Task<Grouping> {
   const isRest = (target: Target) => !isEntryPoint(target)
   const chosen = winners.filter(isRest)
   if (chosen.length === 0) return { groups: [], isComplete: true }
   const isRead = createReadTest([...joinedEntryPoints, ...chosen, ...others], query)
   const isRelevant = createRelevanceTest(query, isRead)
-  // The first of two that conflict is the one that stays in a set, so those that a group needs come first.
+  // The earlier target wins a conflict, so list required and chosen targets first.
   const targets = [...new Set([...required.filter(isRest), ...chosen, ...others.filter(isRelevant)])]
   const { sets, isComplete } = yield* findCompatibleSets(targets, {
     definitionsOf: createDefinitionLister(isRead),

@@ -1,4 +1,7 @@
-/** A part of step 1: a test overlay that moves everything to another namespace must not hide the kustomization that it includes. */
+/**
+ * Part of step 1: prevents a test overlay that moves everything to another namespace from hiding the kustomization that
+ * it includes.
+ */
 
 import type { Participant } from '../../analyzers/reads.ts'
 import { prefilter } from '../../base/prefilter.ts'
@@ -11,8 +14,8 @@ import { type DeclaredParticipant, findMatches, listDeclaredParticipants } from 
 import { isAccountOrPods, type Query } from './query.ts'
 
 /**
- * Lists an included kustomization if it defines the query's service account or workload in the query's namespace, and no
- * target that includes it has any in that namespace. It then replaces the targets that include it.
+ * Lists an included kustomization as its own target if it defines the query's service account or workload in the
+ * query's namespace, and no including target has an account or workload there. It then replaces the including targets.
  */
 export function* withIncludedKustomizations(
   snapshot: Snapshot,
@@ -28,7 +31,10 @@ export function* withIncludedKustomizations(
   return listed
 }
 
-/** The outermost included kustomizations that define a participant which the targets around them have moved away. */
+/**
+ * Finds the outermost included kustomizations that define a participant that the including overlays move to another
+ * namespace.
+ */
 function* findHiddenKustomizations(
   snapshot: Snapshot,
   built: readonly Target[],
@@ -46,7 +52,9 @@ function* findHiddenKustomizations(
     .flatMap(path => project.kustomizationAt(resolvePath(path, '..')) ?? [])
     .filter(
       inner =>
-        project.isTaken(inner.folder) && !inner.isComponent && mayWrite(inner, participant.namespace ?? '', project),
+        project.isTaken(inner.folder) &&
+        !inner.isComponent &&
+        mentionsNamespace(inner, participant.namespace ?? '', project),
     )
   const { buildIncluded } = yield* snapshot.targets()
   const defining = (yield* mapTask(candidates, buildIncluded)).filter(inner =>
@@ -58,7 +66,7 @@ function* findHiddenKustomizations(
 const includes = (outer: Target, inner: Target): boolean =>
   outer.source === 'kustomization' && [...inner.files].every(path => outer.files.has(path))
 
-/** Whether any input of a kustomization has the text of a namespace. */
-const mayWrite = prefilter((kustomization: Kustomization, namespace: string, { filesFor, fileAt }: Project) =>
+/** Checks whether the namespace appears in the text of any input of a kustomization. */
+const mentionsNamespace = prefilter((kustomization: Kustomization, namespace: string, { filesFor, fileAt }: Project) =>
   listInputPaths(filesFor(kustomization)).some(path => fileAt(path)?.text().includes(namespace)),
 )

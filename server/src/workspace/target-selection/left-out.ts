@@ -1,6 +1,6 @@
 /**
- * What the five steps have left out, although an answer would read it. Each step can guess wrong, so an answer says what
- * these targets would change.
+ * Finds the targets that target selection omitted although they have objects that the query reads. Each step can guess
+ * wrong, so the answer notes how these targets would change the verdict.
  */
 
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -17,22 +17,25 @@ import { createReadTest, createRelevanceTest, readsAllObjects } from './relevanc
 
 export interface LeftOut {
   target: Target
-  /** It has a participant and conflicts with the cluster that was asked, so it can only be applied in its place. */
+  /**
+   * True if the target has a participant and duplicates objects of the shown cluster, so it is a replacement rather
+   * than an addition.
+   */
   isCopy: boolean
-  /** The targets of the cluster in which it is applied. */
+  /** Returns the targets of a hypothetical cluster that includes this target. */
   group(): Task<TargetGroup>
 }
 
 export interface LeftOutSearch {
-  /** The listed targets that are in no cluster that was asked. */
+  /** The listed targets that are in no evaluated cluster. */
   unasked: readonly Target[]
-  /** The cluster that they are compared with. */
+  /** The cluster whose answer is shown. */
   shown: TargetGroup
   ranking: Ranking
   query: Query
 }
 
-/** The targets that were not asked and that have, or may have, something that the answer reads. */
+/** Finds the omitted targets that have, or may have, a participant or an object that the query reads. */
 export function findLeftOut(search: LeftOutSearch): LeftOut[] {
   const { unasked, shown, query } = search
   if (unasked.length === 0) return []
@@ -46,7 +49,8 @@ export function findLeftOut(search: LeftOutSearch): LeftOut[] {
     .map(target => {
       const hasAny = hasAnyParticipant(target, query)
       const isCopy = hasAny && repeatsAnyObject(target)
-      // The same program in another namespace has roles of the same names, but nobody means to replace them.
+      // The same application in another namespace has roles with the same names. Put it last, so that it does not
+      // replace the shown cluster's roles.
       const isOtherInstallation = !hasAny && hasConflict(target) && hasOwnParticipants(target)
       const joined = isOtherInstallation ? [...shown, target] : [target, ...shown]
       return {
@@ -62,13 +66,13 @@ export function findLeftOut(search: LeftOutSearch): LeftOut[] {
 
 const hasOwnParticipants = (target: Target): boolean => listDeclaredParticipants(target).length > 0
 
-/** The cluster that would be asked if this target had won. */
+/** Returns the group that would be evaluated if this target had won the ranking. */
 function* groupAlone(target: Target, { ranking, query }: LeftOutSearch): Task<TargetGroup> {
   const asWinner = { ...ranking, winners: [target], required: [target], joinedEntryPoints: [] }
   return (yield* groupTargets(asWinner, query)).groups[0] ?? [target]
 }
 
-/** Whether `group` passes the test for each participant for which `shown` does. */
+/** Checks whether `group` has every participant that `shown` has, according to the predicate `has`. */
 function hasSameParticipants(group: TargetGroup, shown: TargetGroup, query: Query, has = hasParticipant): boolean {
   return query.participants.every(
     participant => group.some(target => has(target, participant)) || !shown.some(target => has(target, participant)),
@@ -76,9 +80,9 @@ function hasSameParticipants(group: TargetGroup, shown: TargetGroup, query: Quer
 }
 
 /**
- * The clusters that can be the running one if the chosen ones allow what was denied, such as that of a stale
- * install.yaml. Flux and Argo CD keep their cluster up to date, so no copy replaces an entry point. Neither does a
- * target whose denial would only come from what it lacks: a binding for the account, or the objects of a gap.
+ * Finds groups that may explain an observed denial that the selected clusters allow, such as a stale install.yaml. A
+ * copy never replaces an entry point, because Flux and Argo CD keep their cluster in sync. Candidates are also skipped
+ * if they could deny only because they are incomplete: they lack the account's binding, or have a gap.
  */
 export function* findFallbackGroups(search: LeftOutSearch): Task<TargetGroup[]> {
   const { shown, query } = search

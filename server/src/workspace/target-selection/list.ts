@@ -1,4 +1,4 @@
-/** Step 1: the targets that nothing else includes. */
+/** Step 1 of target selection: lists the targets that no other target includes. */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
@@ -15,17 +15,17 @@ import type { Query } from './query.ts'
 import { renderChartsFor } from './rendered-charts.ts'
 
 export interface ListedTargets {
-  /** All that are built, and a release of each chart that can matter to the question. */
+  /** All built targets, plus a release of each chart that can affect the query. */
   targets: readonly Target[]
-  /** Those of an option, of the picker, or of a file that is given alone. */
+  /** The targets that the user selected with an option, the picker or a single file argument. */
   selected: readonly Target[]
   /** The path of the file that is open in an editor. */
   openFile: string | undefined
 }
 
 /**
- * Lists what a question can be about. Kustomizations and plain files are always built, but only the charts that can
- * matter are rendered. The open file is enabled if its kustomization or the values leave it out.
+ * Lists the candidate targets for a query. Kustomizations and plain files are always built, but only charts that can
+ * affect the query are rendered. The open file is enabled even if its kustomization or chart values disable it.
  */
 export function* listTargetsFor(snapshot: Snapshot, query: Query, options: ExplainOptions): Task<ListedTargets> {
   const { charts, includedCharts, ...withoutCharts } = yield* snapshot.targets()
@@ -55,8 +55,8 @@ export function* listTargetsFor(snapshot: Snapshot, query: Query, options: Expla
 type SelectionTest = (target: Pick<Target, 'source' | 'path' | 'files'>) => boolean
 
 /**
- * Tests whether the user has selected a target: by its name, by options such as --helm, by passing the output of a
- * build, or by giving a single file.
+ * Creates a predicate for the targets that the user selected: by name, with options such as --helm, by passing the
+ * output of a build, or by passing a single file.
  */
 function createSelectionTest(snapshot: Snapshot, { target }: ExplainOptions): SelectionTest {
   const name = typeof target === 'object' ? (target.name ?? target.helm ?? target.kustomize) : target
@@ -71,7 +71,10 @@ function createSelectionTest(snapshot: Snapshot, { target }: ExplainOptions): Se
   return () => settings.input === undefined && files.size === 1
 }
 
-/** Whoever edits a file that is disabled wants answers with it. */
+/**
+ * Enables the target and its optional parts that contain the open file, because a user who edits a disabled file
+ * expects answers to include it.
+ */
 const withOpenFile = memoizeByObject((target: Target) =>
   memoizeLast((path: string): Target => {
     const parts = target.resources.flatMap(({ object, optional }) =>
@@ -83,7 +86,7 @@ const withOpenFile = memoizeByObject((target: Target) =>
   }),
 )
 
-/** The same for a template that the values disable. */
+/** Renders the release with values that enable the open template, if the template is disabled. */
 function* withOpenTemplate(release: ChartTarget, openFile: string | undefined): Task<Target> {
   const template = release.silent.find(({ path }) => path === openFile)
   const toggled = template && (yield* release.withTemplate(template))

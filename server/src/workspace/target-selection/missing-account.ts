@@ -1,4 +1,4 @@
-/** A part of step 1: where to look for an account that no target has, or may have. */
+/** Part of step 1: fallbacks for a service account that no enabled target has or may have. */
 
 import type { Participant } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -14,15 +14,15 @@ import { chooseReleases } from './releases.ts'
 
 export interface AccountSearch {
   targets: readonly Target[]
-  /** The charts that a kustomization or an application installs. People can still install them under other names. */
+  /** The charts that a kustomization or application installs. Users can also install them under other release names. */
   includedCharts: readonly InstallableChart[]
   releaseOptions: ReleaseOptions
   nameOf(path: string): string
 }
 
 /**
- * The targets, together with the first of these that has the account of the question: what is disabled, another
- * release of an included chart, or, after a denial, a kustomization in the account's namespace.
+ * Extends the target list if the query's service account is not found. Tries, in order: disabled resources, another
+ * release of an included chart, and, after an observed denial, moving a kustomization to the account's namespace.
  */
 export function* withMissingAccount(query: Query, search: AccountSearch): Task<readonly Target[]> {
   const { targets, includedCharts, releaseOptions, nameOf } = search
@@ -31,14 +31,15 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
   if (!account) return targets
   const hasAccount = (target: Target) => hasParticipant(target, account)
   const canHaveAccount = (target: Target) => hasAccount(target) || mayHaveParticipant(target, account)
-  const having = targets.filter(isEnabled).filter(canHaveAccount)
-  if (having.length > 0) return withoutBundles(targets, having, account)
+  const withAccount = targets.filter(isEnabled).filter(canHaveAccount)
+  if (withAccount.length > 0) return withoutBundles(targets, withAccount, account)
   const replaceIfFound = (change: (target: Target) => Target) =>
     targets.map(target => [change(target)].find(hasAccount) ?? target)
 
   const enabled = replaceIfFound(target => enableAccount(target, account, nameOf))
   if (enabled.some(hasAccount)) return enabled
-  // With a free release name, any chart would fit any account.
+  // Require the chart's name in the account's name, because any chart would match any account with a suitable release
+  // name.
   const namedCharts = includedCharts.filter(({ chart }) => account.name?.includes(chart.name))
   const releases = (yield* chooseReleases(namedCharts, query.participants, releaseOptions, () => false)).filter(
     hasAccount,
@@ -49,17 +50,17 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
 }
 
 /**
- * OLM installs an operator into any namespace, and its bundle is not evaluated. So if only bundles have the account, they are
- * replaced by the operator's own kustomizations, moved into the account's namespace.
+ * If only OLM bundles have the account, replaces them with the operator's own kustomizations, moved to the account's
+ * namespace. Bundles are not evaluated, and OLM can install an operator in any namespace.
  */
 function withoutBundles(
   targets: readonly Target[],
-  having: readonly Target[],
+  withAccount: readonly Target[],
   account: Participant,
 ): readonly Target[] {
   const hasOwnAccount = (target: Target) => findMatches(account, target).some(({ isOfBundle }) => !isOfBundle)
   const isBundle = (target: Target) => findMatches(account, target).length > 0 && !hasOwnAccount(target)
-  if (!having.every(isBundle)) return targets
+  if (!withAccount.every(isBundle)) return targets
   const moved = targets.map(target => [moveToAccount(target, account)].find(hasOwnAccount) ?? target)
   return moved.filter(isEnabled).some(hasOwnAccount) ? moved.filter(target => !isBundle(target)) : targets
 }
@@ -70,7 +71,7 @@ function enableAccount(target: Target, account: Participant, nameOf: AccountSear
     const assumptions = [...target.assumptions, `${nameOf(target.path)} is applied`]
     return { ...target, isDisabled: false, assumptions }
   }
-  // What a cluster of Flux or Argo CD has in a comment does not run there.
+  // Resources that are commented out in a Flux or Argo CD cluster do not run there.
   const parts = isEntryPoint(target) ? [] : findPartsWithParticipant(target, account)
   if (parts.length === 0) return target
   return { ...target, isDisabled: false, openParts: [...(target.openParts ?? []), ...parts] }
@@ -85,7 +86,10 @@ export function findPartsWithParticipant(target: Target, participant: Participan
   })
 }
 
-/** A kustomization that defines the account in one other namespace, as it is with the account's namespace in its place. */
+/**
+ * Moves a kustomization to the account's namespace, if it defines an account with that name in exactly one namespace.
+ * Returns other targets unchanged.
+ */
 function moveToAccount(target: Target, account: Participant): Target {
   if (target.source !== 'kustomization' || !account.namespace) return target
   const definitions = findMatchesInAnyNamespace(account, target).filter(

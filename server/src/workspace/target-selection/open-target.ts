@@ -1,4 +1,4 @@
-/** The objects that an editor shows and suggests before there is a question. */
+/** Selects the objects for hovers and completion, which have no query. */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { once } from '../../base/memoize.ts'
@@ -15,21 +15,28 @@ import type { Query } from './query.ts'
 
 export interface OpenTarget {
   snapshot: Snapshot
-  /** Those that the user has selected, or that contain the open file. */
+  /** The targets that the user selected, or else the targets that contain the open file. */
   chosen: readonly Target[]
-  /** Their objects, and those of the targets that can share their cluster. Of equal objects, the first counts. */
+  /**
+   * Returns the objects of `chosen` and of the targets that can share their cluster. Among duplicates, the first wins.
+   */
   objects(): readonly KubernetesObject[]
   cluster(): Cluster
 }
 
 const EVERYTHING: Query = { participants: [] }
 
-/** Renders only the charts that are selected or open, because a repository can have a hundred. */
+/**
+ * Selects the targets for the open file. Renders only selected or open charts, because a repository can have a hundred.
+ */
 export function* openTarget(snapshot: Snapshot, options: ExplainOptions): Task<OpenTarget> {
   return toOpenTarget(snapshot, yield* selectTargets(snapshot, { ...EVERYTHING, skipsCharts: true }, options), options)
 }
 
-/** The same for names to suggest. If only charts have any, as for a question in an audit policy, they are all rendered. */
+/**
+ * Like `openTarget`, for completing names. If that finds no participants, as for a query in an audit policy, falls back
+ * to rendering all charts.
+ */
 export function* targetWithNames(snapshot: Snapshot, options: ExplainOptions): Task<OpenTarget> {
   const open = yield* openTarget(snapshot, options)
   if (open.objects().some(object => object.rendered || object.memo(readDeclaredParticipants).length > 0)) return open
@@ -38,8 +45,8 @@ export function* targetWithNames(snapshot: Snapshot, options: ExplainOptions): T
 }
 
 /**
- * Merges the chosen clusters into one view for hovers and completion. The selected target comes first, or else
- * those with the open file.
+ * Merges the selected clusters into one view for hovers and completion. Targets that the user selected take precedence,
+ * or else targets that contain the open file.
  */
 function toOpenTarget(
   snapshot: Snapshot,

@@ -18,8 +18,8 @@ import type { Target } from '../target.ts'
 import { appliedObjects } from './contents.ts'
 
 /**
- * What a request names: its ends, its pod, or its user and groups. The one that most likely tells the namespace of the
- * files comes first.
+ * Lists the participants that a request names: the ends of a connection, a pod, or a user and groups. The participant
+ * that best indicates the files' namespace comes first.
  */
 export function listParticipants(request: Request): Participant[] {
   if ('from' in request) return [request.to, request.from].flatMap(end => ('ip' in end ? [] : [toPodsParticipant(end)]))
@@ -29,7 +29,7 @@ export function listParticipants(request: Request): Participant[] {
     const name = typeof user === 'string' ? user : user?.name
     return name === undefined ? [] : participantOfUser(name)
   })
-  // Kubernetes adds the groups with this prefix to whole classes of users, so they say nothing about this one.
+  // Skip "system:" groups. Kubernetes adds them to whole classes of users, so they do not identify this user.
   const groups = givenGroups(request).flatMap((name): Participant[] =>
     name.startsWith('system:') ? [] : [{ type: 'group', name }],
   )
@@ -48,7 +48,7 @@ const givenGroups = (request: ApiRequest): string[] =>
     typeof owner === 'object' && Array.isArray(owner?.groups) ? owner.groups.map(String) : [],
   )
 
-/** All groups of the users of a question, also those that Kubernetes adds. */
+/** Lists all groups of a query's users, including the groups that Kubernetes adds. */
 export function listParticipantGroups(participants: readonly Participant[], request: Request | undefined): string[] {
   const implied = participants.flatMap(({ type, namespace = '', name = '' }) => {
     if (type === 'account') return impliedGroups(userOfAccount(namespace, name))
@@ -57,15 +57,21 @@ export function listParticipantGroups(participants: readonly Participant[], requ
   return [...implied, ...(request && 'verb' in request ? givenGroups(request) : [])]
 }
 
-/** A participant as an object declares it. If a question names it, it is a match. */
+/**
+ * An account, user, group, workload or Service that an object declares. A query's participants are matched against
+ * these declarations.
+ */
 export interface DeclaredParticipant {
   type: Participant['type']
-  /** "" if the files do not say. */
+  /** "" if the files do not specify a namespace. */
   namespace: string
   name: string
-  /** It is a participant of a binding. */
+  /** True if it is declared as a subject of a binding. */
   isBound?: boolean
-  /** A ClusterServiceVersion grants it permissions, in whichever namespace OLM installs the operator. */
+  /**
+   * True for an account that a ClusterServiceVersion grants permissions to, in whichever namespace OLM installs the
+   * operator.
+   */
   isOfBundle?: boolean
   /** For a workload. */
   kind?: string
@@ -78,8 +84,8 @@ export const isBindingObject = ({ kind }: KubernetesObject): boolean =>
   kind === 'RoleBinding' || kind === 'ClusterRoleBinding'
 
 /**
- * What a question could name in an object: the participants of a binding, an account, a Service, or a workload and its
- * account.
+ * Lists the participants that an object declares: a binding's subjects, a ServiceAccount, a Service, or a workload and
+ * its service account.
  */
 export function readDeclaredParticipants(object: KubernetesObject): DeclaredParticipant[] {
   const { name } = readObjectName(object)
@@ -97,7 +103,7 @@ export function readDeclaredParticipants(object: KubernetesObject): DeclaredPart
   const ofWorkloads = getClusterPart(object).workloads.flatMap((workload): DeclaredParticipant[] => {
     const pods: DeclaredParticipant = { type: 'pods', kind: workload.kind, labels: workload.labels, namespace, name }
     const account = readPodTexts(workload).serviceAccountName
-    // Every namespace has the account "default", so without a namespace it is not a particular one.
+    // Every namespace has a "default" account, so that name identifies no account unless the namespace is known.
     return account === 'default' && namespace === '' ? [pods] : [pods, { type: 'account', namespace, name: account }]
   })
   return [...ofOperator, ...ofWorkloads]
@@ -119,13 +125,16 @@ const participantsByName = memoizeByObject((target: Target) =>
   groupBy(listDeclaredParticipants(target), ({ type, name }) => `${type} ${name}`),
 )
 
-/** Controllers add one or two parts to the names of pods. */
+/**
+ * Lists the names that a participant may have in manifests. Controllers append one or two suffixes to pod names, so
+ * "web-5d9c-x2k" may be "web-5d9c" or "web".
+ */
 export const listPossibleNames = ({ type, name }: Participant): string[] =>
   name === undefined
     ? []
     : [name, ...(type === 'pods' ? [-1, -2].map(end => name.split('-').slice(0, end).join('-')) : [])].filter(Boolean)
 
-/** What a target declares with the name or the labels of a participant, in any namespace. */
+/** Finds a target's declarations that match a participant's name or labels, ignoring the namespace. */
 export function findMatchesInAnyNamespace(participant: Participant, target: Target): readonly DeclaredParticipant[] {
   const { type, name } = participant
   if (name !== undefined) {
@@ -144,20 +153,23 @@ export function findMatchesInAnyNamespace(participant: Participant, target: Targ
       )
 }
 
-/** Those of them that can be in its namespace. */
+/** Finds a target's declarations that match a participant and can be in its namespace. */
 export const findMatches = (participant: Participant, target: Target): DeclaredParticipant[] =>
   findMatchesInAnyNamespace(participant, target).filter(
     ({ namespace }) => !participant.namespace || namespace === '' || namespace === participant.namespace,
   )
 
-/** These exist whatever is applied. */
+/** These namespaces exist in every cluster, so they do not identify a target. */
 const BUILT_IN = ['default', 'kube-system']
 
 const namespacesOf = memoizeByObject(
   (target: Target) => new Set(listDeclaredParticipants(target).map(({ namespace }) => namespace)),
 )
 
-/** The targets that contain a participant. If none has a workload or account, those that have others in its namespace. */
+/**
+ * Finds the targets that contain a participant. Falls back to the targets that declare any participant in its
+ * namespace.
+ */
 export function targetsContaining(participant: Participant, targets: readonly Target[]): Target[] {
   const named = targets.filter(target => findMatches(participant, target).length > 0)
   const { namespace } = participant
@@ -167,7 +179,10 @@ export function targetsContaining(participant: Participant, targets: readonly Ta
 
 const alreadyRead = new WeakSet<Target>()
 
-/** Reads what the choice and the clusters need of each object, with pauses. The functions that use it cannot pause. */
+/**
+ * Warms the per-object caches that target selection and clusters use. It yields regularly, which the synchronous
+ * readers of those caches cannot do.
+ */
 export function* preloadObjects(targets: readonly Target[]): Task<void> {
   for (const target of targets.filter(candidate => !alreadyRead.has(candidate))) {
     for (const [i, { object }] of target.resources.entries()) {

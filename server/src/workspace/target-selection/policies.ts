@@ -1,4 +1,4 @@
-/** Which network policies of a target can select an end of a connection. */
+/** Determines which of a target's network policies can select an end of a connection. */
 
 import { canSelectLabels, requiresLabel } from '../../analyzers/network-policy/reads.ts'
 import type { Participant } from '../../analyzers/reads.ts'
@@ -13,13 +13,13 @@ import type { Target } from '../target.ts'
 import { ANYWHERE, appliedObjects, canBeSameNamespace, findDeployedNamespace } from './contents.ts'
 import { type DeclaredParticipant, findMatches, listDeclaredParticipants } from './participants.ts'
 
-/** What is known about the pods at one end. */
+/** The known facts about the pods at one end of a connection. */
 export interface EndPods {
-  /** It contains `ANYWHERE` if the namespace is not known. */
+  /** Contains `ANYWHERE` if the namespace is unknown. */
   namespaces: readonly string[]
-  /** The labels of each workload that can be meant; none if they are not known. */
+  /** The labels of each matching workload. Empty if the labels are unknown. */
   labels: readonly Labels[]
-  /** Those of the targets that have the end. */
+  /** The targets that contain this end. */
   targets: readonly Target[]
 }
 
@@ -69,8 +69,9 @@ export const isInNamespace = (policy: KubernetesObject, namespaces: readonly str
   findDeployedNamespace(policy, target) !== ANYWHERE && namespaces.includes(findDeployedNamespace(policy, target))
 
 /**
- * Whether a policy can select the pods at one end of a connection. A policy without a namespace can be in any. But most
- * charts have policies, so one of them only counts for pods whose labels it names.
+ * Checks whether a policy can select the pods at one end of a connection. A policy without a namespace can be in any
+ * namespace. Most charts have such policies, so a chart's policy only counts for pods outside the chart if it
+ * explicitly selects their labels.
  */
 export function canSelectEnd(policy: KubernetesObject, end: EndPods, target: Target): boolean {
   if (!policy.memo(isNamespaced) || policy.kind === 'GlobalNetworkPolicy') return true

@@ -1,4 +1,4 @@
-/** What a question names, and which targets have it. */
+/** Defines the query for target selection, and checks which targets have its participants. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { Participant } from '../../analyzers/reads.ts'
@@ -21,18 +21,24 @@ export interface Query {
   participants: readonly Participant[]
   /** Absent for a list. */
   request?: Request | undefined
-  /** Of the charts, only those that are selected or open are listed. */
+  /** If true, charts are skipped unless they are selected or open. */
   skipsCharts?: boolean
 }
 
-/** Nothing tells where the answer is for a person, a mount, or a list that names no account or workload. */
+/**
+ * Checks whether a query gives no hint about which targets matter. This holds for a human user, a volume mount, and a
+ * list that names no service account or workload.
+ */
 export const isAboutEverything = ({ analyzer, participants, request }: Query): boolean =>
   analyzer === 'csi-driver' ||
   !participants.some(
     participant => isAccountOrPods(participant) && (request !== undefined || isNamedParticipant(participant)),
   )
 
-/** A service account or pods. Their names and namespaces come from manifests, unlike those of people. */
+/**
+ * Checks whether a participant is a service account or pods. Unlike users and groups, these get their names and
+ * namespaces from manifests.
+ */
 export const isAccountOrPods = ({ type }: Participant): boolean => type === 'account' || type === 'pods'
 
 export const hasAnyParticipant = (target: Target, { participants }: Query): boolean =>
@@ -46,13 +52,18 @@ export function bindsAccount(target: Target, participant: Participant): boolean 
   return participant.type === 'account' && findMatches(participant, target).some(({ isBound }) => isBound)
 }
 
-/** Whether the files say that the participant is in its namespace. The namespace of a release is only assumed. */
+/**
+ * Checks whether a target has the participant with an explicit namespace. An assumed release namespace does not count.
+ */
 export const hasInWrittenNamespace = (target: Target, participant: Participant): boolean =>
   findMatches(participant, target).some(
     ({ namespace }) => namespace !== ANYWHERE && !isAssumedNamespace(namespace, target),
   )
 
-/** Pods that a controller starts are in no template. If a policy of a chart selects their labels, they belong to that chart. */
+/**
+ * Checks whether one of a chart's policies selects the participant's labels. The pods then count as part of the chart,
+ * which covers pods that a controller creates and no template defines.
+ */
 export function isSelectedByLabels(participant: Participant, chart: ChartTarget): boolean {
   if (participant.type !== 'pods' || participant.labels === undefined) return false
   const end = describeEnd(participant, [])
@@ -61,13 +72,16 @@ export function isSelectedByLabels(participant: Participant, chart: ChartTarget)
   )
 }
 
-/** Whether a gap, such as a remote chart, installs into the namespace of an account or an end. */
+/**
+ * Checks whether a target has a gap, such as a remote chart, that installs into the namespace of a service account or
+ * pod.
+ */
 export function mayHaveParticipant({ gaps }: Target, participant: Participant): boolean {
   const { type, namespace } = participant
   if (!isAccountOrPods(participant) || namespace === undefined) return false
   const kinds =
     type === 'account' ? ['ServiceAccount'] : ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob']
-  // A gap that can be anywhere says nothing about where it installs.
+  // Ignore gaps that can be in any namespace, because they are no evidence for this namespace.
   return gaps.some(
     ({ scope }) =>
       ['destination', 'nearby'].includes(scope.namespaces.type) &&
@@ -76,8 +90,8 @@ export function mayHaveParticipant({ gaps }: Target, participant: Participant): 
 }
 
 /**
- * Adds the objects that have an address of the request to its participants. An end that is an address can be a Service, or a
- * pod that was exported from a cluster.
+ * Resolves the IP addresses in a request to Services or Pods, and adds them as participants. A Pod has an address if it
+ * was exported from a cluster.
  */
 export function withAddressesResolved(query: Query, targets: readonly Target[]): Query {
   const { request } = query

@@ -1,4 +1,4 @@
-/** Step 3: which of the chosen targets are asked, and which others can join them. */
+/** Step 3 of target selection: decides which chosen targets are evaluated, and which other targets can join them. */
 
 import type { Participant } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -13,19 +13,25 @@ import { bindsAccount, hasInWrittenNamespace, hasParticipant, mayHaveParticipant
 import { createReadTest, createRelevanceTest } from './relevance.ts'
 
 export interface Ranking {
-  /** Each cluster has at least one of them. */
+  /** The chosen targets that did not lose. Each cluster contains at least one winner. */
   winners: readonly Target[]
-  /** They were not chosen and have not lost. Those that are relevant join a winner. */
+  /** The targets that were neither chosen nor eliminated. They join a winner if they are relevant to the query. */
   others: readonly Target[]
-  /** If there are any, each cluster has one of them too. They contain the open file. */
+  /**
+   * The relevant targets that contain the open file. Unless this list is empty, each cluster must contain one of them.
+   */
   required: readonly Target[]
-  /** Entry points that have the account, but no binding for it. The winners bind it, and join each of them. */
+  /**
+   * Entry points that have the service account but no binding for it. The winners provide the binding, and join each of
+   * these entry points.
+   */
   joinedEntryPoints: readonly Target[]
 }
 
 /**
- * Sorts out the chosen targets that must not change the verdict: what no entry point applies, plain copies of a
- * built source, and older versions of a chart. A target with the open file never loses.
+ * Eliminates the chosen targets that must not affect the verdict: targets that no entry point applies, plain copies of
+ * a kustomization or chart, older chart versions, and inputs of OLM bundles. Targets that contain the open file take
+ * precedence.
  */
 export function rankTargets(listed: ListedTargets, chosen: readonly Target[], query: Query): Ranking {
   const joinable = listed.targets.filter(target => isEnabled(target) && !isEntryPoint(target))
@@ -33,7 +39,8 @@ export function rankTargets(listed: ListedTargets, chosen: readonly Target[], qu
   if (listed.selected.length > 0) return { winners: chosen, others, required: [], joinedEntryPoints: [] }
 
   const hasOpenFile = ({ files }: Target) => files.has(listed.openFile ?? '')
-  // Plain files only lose to another source, so among themselves the others only matter if one has the open file.
+  // Plain files never lose to other plain files. If there is no other source, skip the relevance search unless it can
+  // find the open file.
   const canOthersMatter = joinable.some(({ source }) => source !== 'files') || others.some(hasOpenFile)
   const concerned = canOthersMatter ? [...chosen, ...findRelevant(others, chosen, query)] : chosen
   const required = concerned.filter(hasOpenFile)
@@ -43,7 +50,7 @@ export function rankTargets(listed: ListedTargets, chosen: readonly Target[], qu
   return { winners: without(chosen, allLosers), others: without(others, allLosers), required, joinedEntryPoints }
 }
 
-/** Those of `others` that add something to an answer about the chosen targets. */
+/** Filters `others` to the targets that contribute to an answer about the chosen targets. */
 export function findRelevant(others: readonly Target[], chosen: readonly Target[], query: Query): Target[] {
   if (chosen.length === 0 || others.length === 0) return []
   return others.filter(createRelevanceTest(query, createReadTest([...chosen, ...others], query)))
@@ -55,8 +62,8 @@ export function without(targets: readonly Target[], excluded: readonly Target[])
 }
 
 /**
- * Decides between the entry points and the rest. What Flux or Argo CD applies is what runs, so the rest loses unless
- * it has something that they lack.
+ * Decides whether the entry points or the other chosen targets lose. Flux and Argo CD define what really runs, so the
+ * other targets lose unless they have the open file, or a participant or binding that the entry points lack.
  */
 function compareSources(
   chosen: readonly Target[],
@@ -80,7 +87,10 @@ function compareSources(
   return { losers: participants.some(participant => isOnlyKnownIn(rest, entryPoints, participant)) ? [] : rest }
 }
 
-/** Whether an entry point has an account, and only the rest binds it. A script often applies such a binding. */
+/**
+ * Checks whether an entry point has a service account that only a target in `rest` binds. Such a binding is often
+ * applied by a script.
+ */
 export function isOnlyBoundIn(rest: readonly Target[], entryPoints: readonly Target[], account: Participant): boolean {
   return (
     entryPoints.some(entryPoint => hasParticipant(entryPoint, account)) &&
@@ -89,7 +99,10 @@ export function isOnlyBoundIn(rest: readonly Target[], entryPoints: readonly Tar
   )
 }
 
-/** Whether only the rest has a participant. Against a gap that may have it, a namespace that is only assumed is too weak. */
+/**
+ * Checks whether a participant is in `rest` but in no entry point. If an entry point's gap may contain the participant,
+ * `rest` must have it with an explicit namespace.
+ */
 function isOnlyKnownIn(rest: readonly Target[], entryPoints: readonly Target[], participant: Participant): boolean {
   if (entryPoints.some(entryPoint => hasParticipant(entryPoint, participant))) return false
   const has = entryPoints.some(entryPoint => mayHaveParticipant(entryPoint, participant))
@@ -98,7 +111,10 @@ function isOnlyKnownIn(rest: readonly Target[], entryPoints: readonly Target[], 
   return rest.some(target => has(target, participant))
 }
 
-/** Plain files with the objects of a kustomization or chart are usually its output, or a test of it. */
+/**
+ * Finds the plain files that duplicate objects of a kustomization or chart. They are usually its rendered output or a
+ * test fixture.
+ */
 function findPlainCopies(concerned: readonly Target[]): Target[] {
   const sources = concerned.filter(({ source }) => source === 'kustomization' || source === 'chart')
   if (sources.length === 0) return []
@@ -106,7 +122,10 @@ function findPlainCopies(concerned: readonly Target[]): Target[] {
   return concerned.filter(target => target.source === 'files' && repeats(target))
 }
 
-/** Some repositories keep a folder for each release of their chart. */
+/**
+ * Finds the charts for which a newer version with the same name exists. Some repositories keep one folder per chart
+ * version.
+ */
 function findOlderCharts(concerned: readonly Target[]): Target[] {
   const byName = groupBy(concerned.filter(isChart), ({ chart }) => chart.name)
   return [...byName.values()].flatMap(releases =>
@@ -114,7 +133,10 @@ function findOlderCharts(concerned: readonly Target[]): Target[] {
   )
 }
 
-/** A kustomization with a ClusterServiceVersion is the input of an OLM bundle. It loses to another one that binds the account. */
+/**
+ * Finds the kustomizations with a ClusterServiceVersion, which are inputs of an OLM bundle. Returns them only if
+ * another kustomization binds the account.
+ */
 function findBundleInputs(chosen: readonly Target[], { participants }: Query): Target[] {
   const kustomizations = chosen.filter(({ source }) => source === 'kustomization')
   const inputs = kustomizations.filter(target => appliedObjects(target).some(isClusterServiceVersion))

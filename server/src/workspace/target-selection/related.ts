@@ -1,4 +1,4 @@
-/** Finds the targets that add something to a cluster. Target selection and the diff share this search. */
+/** Finds the targets that contribute relevant objects to a cluster. Target selection and the diff share this search. */
 
 import type { Participant } from '../../analyzers/reads.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -12,10 +12,12 @@ export interface RelatedSearch<Test> {
   built: readonly Target[]
   /** The kinds that can make a chart related. */
   kinds: readonly string[]
-  /** They tell the namespace of a release. */
+  /** Used to infer the namespace of a release. */
   participants: readonly Participant[]
   releaseOptions: ReleaseOptions
-  /** Creates the test for a candidate. It gets all candidates, because a role in one can aggregate a role in another. */
+  /**
+   * Creates the predicate for candidates. It receives all candidates, because roles can be aggregated across targets.
+   */
   createTest(candidates: readonly Target[]): Test
 }
 
@@ -26,7 +28,10 @@ interface Related<Test> {
   test: Test | undefined
 }
 
-/** Tests each candidate. Of a chart, only the objects of `kinds` are tested, and a related chart is then rendered in full. */
+/**
+ * Finds the related targets and charts. To save time, a chart is tested with only its objects of `kinds`, and is fully
+ * rendered only if it is related.
+ */
 export function* findRelated<Test extends { isRelated(candidate: Target): boolean }>(
   search: RelatedSearch<Test>,
 ): Task<Related<Test>> {
@@ -39,7 +44,7 @@ export function* findRelated<Test extends { isRelated(candidate: Target): boolea
   return { built: built.filter(test.isRelated), releases, test }
 }
 
-/** For each chart, a default release with only the objects of those kinds. */
+/** Renders a default release of each chart, limited to the objects of `kinds`. */
 function* renderKinds({ charts, kinds, participants, releaseOptions }: RelatedSearch<unknown>) {
   const releases = new Map<InstallableChart, ChartTarget>()
   for (const chart of kinds.length > 0 ? charts : []) {

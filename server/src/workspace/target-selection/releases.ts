@@ -1,11 +1,11 @@
 /**
- * Finds the release of a chart that a question tells. No file states it, so this is a heuristic.
+ * Infers a chart's release name and namespace from a query. No file states them, so this is a heuristic.
  *
- * The question names the account blog/diary-notes, and the chart is called notes:
+ * For example, the query names the service account blog/diary-notes, and the chart is named notes:
  *
- * 1. The default release, in the namespace blog, has the account "notes". That is not the one.
- * 2. A release with the name "zq0x" has the account "zq0x-notes". This shows where the chart prints its release name.
- * 3. So the release is "diary". It is rendered, and it is taken because it has more of the question than the default one.
+ * 1. The default release in the namespace blog has the account "notes", which does not match.
+ * 2. A probe release named "zq0x" has the account "zq0x-notes". This shows where the chart prints the release name.
+ * 3. So the release must be "diary". It wins because it has more of the query's participants than the default release.
  */
 
 import type { Participant } from '../../analyzers/reads.ts'
@@ -20,19 +20,27 @@ import { findMatchesInAnyNamespace, listDeclaredParticipants, listPossibleNames 
 import { listNetworkPolicies } from './policies.ts'
 import { hasParticipant, isAccountOrPods, isSelectedByLabels } from './query.ts'
 
-/** A release name that shows where templates put theirs. It is short, because they cut names at 63 characters. */
+/**
+ * A marker release name that reveals where templates print the release name. It is short, because templates truncate
+ * names to 63 characters.
+ */
 const PROBE = 'zq0x'
 
 const countParticipants = (release: ChartTarget, participants: readonly Participant[]): number =>
   participants.filter(participant => hasParticipant(release, participant)).length
 
-/** Users and groups are named by people, and not after a release. */
+/**
+ * Checks whether a participant's name or labels can derive from a release name. This is never true for users and
+ * groups.
+ */
 export const canBeNamedAfterRelease = (participant: Participant): boolean =>
   isNamedParticipant(participant) && isAccountOrPods(participant)
 
 /**
- * One release of each chart. Many templates name something just like their release, so a name is only made up for a
- * participant that nothing else has. It goes to the charts that then have the most participants, with the shortest name.
+ * Chooses a release for each chart, plus an alternative if either end of a connection could name the release. Many
+ * charts name an object exactly like the release and would match any name, so a release name is only inferred for a
+ * participant that is not found elsewhere. The charts that then have the most participants get the name, and the
+ * shortest name breaks ties.
  */
 export function* chooseReleases(
   charts: readonly InstallableChart[],
@@ -59,7 +67,8 @@ export function* chooseReleases(
   )
   const releases = defaults.map((byDefault, i) => {
     const release = renamed[i] ?? byDefault
-    // A chart that has one participant under any name can still get its release from the labels of another.
+    // A chart whose default release already has one participant can still get its release name from another
+    // participant's labels.
     return best.includes(release) || countParticipants(byDefault, named) > 0 ? release : byDefault
   })
   const alternatives = yield* mapTask(best, release => {
@@ -70,8 +79,9 @@ export function* chooseReleases(
 }
 
 /**
- * Finds the release that the other end of a connection names, if either end could name it. A name with a part that the chart
- * adds, such as blog-redis, is better evidence than a bare name, and then needs no alternative.
+ * Finds a second release, named after the other end of a connection, if either end could be the release name. No
+ * alternative is needed if the first end matched with a part that the chart adds, as in blog-redis, because that is
+ * stronger evidence than a bare name.
  */
 function* findAlternativeRelease(
   chart: InstallableChart,
@@ -93,12 +103,13 @@ function* findAlternativeRelease(
   return isNamedByOther ? [alternative] : []
 }
 
-/** Whether a name or label of the probe has more than the release name, as "zq0x-redis" does. */
+/** Checks whether a name or label in the probe release contains more than the release name, as "zq0x-redis" does. */
 const hasAddedPart = (probed: string): boolean => probed !== PROBE
 
 /**
- * The release of one chart that has the most participants, with the values that switch them on. The account "vault-csi" can be
- * one that the chart vault disables, or the main account of a release with that whole name. The shorter name wins.
+ * Finds the release name and values with which a chart has the most participants. For example, the account "vault-csi"
+ * can belong to a disabled component of the chart vault, or be the main account of a release named "vault-csi". The
+ * shorter release name wins.
  */
 export function* chooseRelease(
   chart: InstallableChart,
@@ -109,7 +120,7 @@ export function* chooseRelease(
   const compare = (a: ChartTarget, b: ChartTarget, counted = participants) =>
     countParticipants(b, counted) - countParticipants(a, counted) || a.release.length - b.release.length
   const enabled = yield* mapTask(toggles, function* (set) {
-    // Most switches are for other components, which the few templates of these kinds already show.
+    // Most toggles enable unrelated components. Rule them out cheaply by rendering only the templates of these kinds.
     const trial = yield* findNamedRelease(chart, participants, { ...releaseOptions, set, onlyKinds: kinds })
     const isBetter = countParticipants(trial, components) > 0 && compare(trial, withDefaultValues, components) < 0
     return isBetter ? yield* findNamedRelease(chart, participants, { ...releaseOptions, set }) : []
@@ -120,7 +131,10 @@ export function* chooseRelease(
   return best
 }
 
-/** The participants that are named like components of the chart, and the values that may switch them on if it lacks one. */
+/**
+ * Finds the participants that are named like components of the chart ("vault-csi"). If the default values do not
+ * produce such a participant, also searches for toggles that may enable it.
+ */
 function* searchToggles(chart: InstallableChart, participants: readonly Participant[], releaseOptions: ReleaseOptions) {
   const withDefaultValues = yield* findNamedRelease(chart, participants, releaseOptions)
   const components = participants.filter(participant => isNamedLikeComponent(participant, chart))
@@ -139,7 +153,10 @@ function* searchToggles(chart: InstallableChart, participants: readonly Particip
 const isNamedLikeComponent = (participant: Participant, { chart }: InstallableChart): boolean =>
   isAccountOrPods(participant) && participant.name?.includes(`${chart.name}-`) === true
 
-/** The charts whose values may switch a missing participant on, although `chooseRelease` has found none that do. */
+/**
+ * Lists the charts in which the toggle search stopped early, so that untried values may still enable a missing
+ * participant.
+ */
 export function* listChartsWithCutSearch(
   charts: readonly InstallableChart[],
   missing: readonly Participant[],
@@ -154,8 +171,8 @@ export function* listChartsWithCutSearch(
 const ACCOUNT_KINDS = ['ServiceAccount']
 
 /**
- * The first release that has more participants than the default one. Otherwise it is the first whose pods have a label of a
- * participant, or the default one.
+ * Tries the candidate release names, and returns the first release with more participants than the default release.
+ * Falls back to the first release whose pods share a release label with a participant, and then to the default release.
  */
 function* findNamedRelease(
   chart: InstallableChart,
@@ -180,8 +197,8 @@ function* findNamedRelease(
 }
 
 /**
- * The names to try: those that both participants tell, then those to which the chart adds a part, then the rest. In each group, the
- * shortest comes first.
+ * Lists the candidate release names in order of precedence: names implied by both participants, names to which the
+ * chart adds a part, and then the rest. Within each group, shorter names come first.
  */
 function listReleaseNames(participants: readonly Participant[], byDefault: ChartTarget, probe: ChartTarget): string[] {
   const namesByParticipant = new Map(
@@ -190,18 +207,23 @@ function listReleaseNames(participants: readonly Participant[], byDefault: Chart
   const byLength = (names: readonly string[]) => names.toSorted((a, b) => a.length - b.length)
   const [ofFirst = [], ofSecond = []] = namesByParticipant.values()
   const ofBoth = ofFirst.filter(name => ofSecond.includes(name))
-  // A name that only one participant tells would take the other one away.
+  // If one participant only exists under the default release name, a name implied by the other participant would lose
+  // that match.
   const needsDefaultName = (participant: Participant) =>
     hasParticipant(byDefault, participant) && findMatchesInAnyNamespace(participant, probe).length === 0
-  const telling = participants.some(needsDefaultName)
+  const namingParticipants = participants.some(needsDefaultName)
     ? []
     : participants.filter(participant => !isMisspelled(participant, byDefault))
-  const ofOne = telling.flatMap(participant => namesByParticipant.get(participant) ?? [])
-  const withAddedPart = telling.flatMap(participant => readReleaseNames(participant, probe, hasAddedPart))
+  const ofOne = namingParticipants.flatMap(participant => namesByParticipant.get(participant) ?? [])
+  const withAddedPart = namingParticipants.flatMap(participant => readReleaseNames(participant, probe, hasAddedPart))
   return [...new Set([ofBoth, withAddedPart, ofOne].flatMap(byLength))]
 }
 
-/** "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not. "my-shop-web" is. */
+/**
+ * Checks whether a participant's name equals or nearly matches a name in the default release, so that it must not be
+ * read as a release name. With the workloads shop-db and shop-web, this is true for "shop-db" and the typo "shop-wbe",
+ * but not for the prefixed "my-shop-web".
+ */
 function isMisspelled({ name }: Participant, byDefault: ChartTarget): boolean {
   if (name === undefined) return false
   const defaultNames = listDeclaredParticipants(byDefault).map(declared => declared.name)
@@ -210,14 +232,16 @@ function isMisspelled({ name }: Participant, byDefault: ChartTarget): boolean {
   return !hasPrefix && findNearestWord(name, defaultNames) !== undefined
 }
 
-/** The release names that would give an object of the chart the name or a label of the participant. */
+/**
+ * Lists the release names under which an object of the chart would have the participant's name or one of its labels.
+ */
 function readReleaseNames(
   participant: Participant,
   probe: ChartTarget,
   isCounted = (_probed: string) => true,
 ): string[] {
   const { chart } = probe
-  // The helper that "helm create" writes leaves out the name of the chart if the release has it already.
+  // The fullname helper from "helm create" omits the chart name if the release name already contains it.
   const readNames = (text: string, probed: string) => [
     ...readReleaseName(text, probed),
     ...[chart.name, ...chart.dependencies].flatMap(name =>
@@ -239,7 +263,10 @@ function readReleaseNames(
   return [...new Set([...byName, ...byLabel])]
 }
 
-/** "diary-notes" and "zq0x-notes" to ["diary"]; none if no release name turns the second into the first. */
+/**
+ * Extracts a release name by matching `text` against its probed form: "diary-notes" and "zq0x-notes" give ["diary"].
+ * Returns an empty list if no valid release name matches.
+ */
 function readReleaseName(text: string, probed: string): string[] {
   const [before = '', after, ...more] = probed.split(PROBE)
   const fits = after !== undefined && more.length === 0 && text.startsWith(before) && text.endsWith(after)
@@ -247,7 +274,10 @@ function readReleaseName(text: string, probed: string): string[] {
   return /^[a-z\d](?:[a-z\d.-]{0,51}[a-z\d])?$/.test(release) ? [release] : []
 }
 
-/** Pods that a controller starts are in no template, but have labels of the release: "release=blog". */
+/**
+ * Checks whether a participant has a label that the chart derives from the release name, such as "release=blog". This
+ * identifies pods that a controller creates and no template defines.
+ */
 const hasReleaseLabel = (release: ChartTarget, { labels = {} }: Participant, probe: ChartTarget): boolean =>
   Object.entries(labels).some(
     ([key, value]) =>
@@ -256,9 +286,9 @@ const hasReleaseLabel = (release: ChartTarget, { labels = {} }: Participant, pro
   )
 
 /**
- * Installs a chart into the namespace that the question tells: that of an account or an end in the chart, or that of a
- * person's request. A chart that has no participant goes into the first namespace of the question, where a dependency that it
- * lacks may have one.
+ * Renders a chart in the namespace that the query implies: the namespace of a service account or pod in the chart, or
+ * of a human user's request. A chart without any participant goes into the query's first namespace, because a missing
+ * dependency may provide a participant there.
  */
 export function* deployForParticipants(
   chart: InstallableChart,
@@ -292,7 +322,10 @@ export function* deployForParticipants(
 const hasNetworkPolicyIn = (namespace: string, release: ChartTarget): boolean =>
   listNetworkPolicies(release).some(policy => readObjectName(policy).namespace === namespace)
 
-/** A release in a namespace that the question does not name. What it has in one that is named, the chart has written. */
+/**
+ * Returns options that install a chart in a namespace that the query does not name. If an object still ends up in one
+ * of the query's namespaces, the chart sets that namespace explicitly.
+ */
 export function inOtherNamespace(
   { chart }: InstallableChart,
   participants: readonly Participant[],

@@ -1,4 +1,7 @@
-/** What a target adds to an answer: an end, a policy that can select one, a binding that applies, or what these refer to. */
+/**
+ * Decides whether a target is relevant to a query: it has a participant, a policy or binding that applies to a
+ * participant, or an object that such a policy or binding references.
+ */
 
 import { STORAGE_KINDS } from '../../analyzers/csi-driver/reads.ts'
 import { listReferredKinds } from '../../analyzers/network-policy/reads.ts'
@@ -25,8 +28,8 @@ import { canSelectEnd, describeEnd, listNetworkPolicies, podsOfService } from '.
 import { hasAnyParticipant, type Query } from './query.ts'
 
 /**
- * Tests whether a target adds something to an answer: it has a participant, an object that the answer reads, or a gap
- * that is in every cluster.
+ * Creates a predicate for targets that have a participant, an object that the query reads, or a gap that affects every
+ * cluster.
  */
 export function createRelevanceTest(query: Query, isRead: ReadTest): (target: Target) => boolean {
   const kinds = listPolicyKinds(query.analyzer)
@@ -36,11 +39,14 @@ export function createRelevanceTest(query: Query, isRead: ReadTest): (target: Ta
     target.gaps.some(gap => isInEveryCluster(gap) && canScopeHold(gap.scope, { kinds }))
 }
 
-/** What a rule generates, or a limit has left out, can be about the objects of any other target. */
+/**
+ * Checks whether a gap can affect any other target. Examples are objects that a Kyverno rule generates, and files
+ * skipped because of a limit.
+ */
 const isInEveryCluster = ({ cause, scope }: Gap): boolean =>
   cause.type === 'generation' || cause.type === 'limit' || (cause.type === 'unread' && scope.namespaces.type === 'all')
 
-/** Tests whether the answer to a query reads an object, if these targets are in its cluster. */
+/** Creates a predicate for the objects that a query reads, assuming that these targets share a cluster. */
 export function createReadTest(targets: readonly Target[], query: Query): ReadTest {
   const { analyzer, participants, request } = query
   if (readsAllObjects(query)) return object => isKindRead(analyzer, object)
@@ -55,11 +61,16 @@ export function createReadTest(targets: readonly Target[], query: Query): ReadTe
   return (object, target) => declaresParticipant(object) || isPolicyRead(object, target)
 }
 
-/** A list reads all objects of its kinds, unless it has the permissions of one user. */
+/**
+ * Checks whether a query reads all objects of its kinds. This holds for every list except the permissions of one user.
+ */
 export const readsAllObjects = ({ analyzer, participants, request }: Query): boolean =>
   request === undefined && !(analyzer === 'rbac' && participants.some(isNamedParticipant))
 
-/** An answer of RBAC reads a binding for its user, a role that is bound or aggregated, and the object that the request writes. */
+/**
+ * Creates a predicate for the objects that an RBAC query reads: the user's bindings, the roles that they bind or
+ * aggregate, and the object that the request writes.
+ */
 function createRbacTest(targets: readonly Target[], query: Query): ReadTest {
   const { request } = query
   const isBindingForUser = createBindingTest(query)
@@ -68,7 +79,7 @@ function createRbacTest(targets: readonly Target[], query: Query): ReadTest {
   const roleNames = [...bindings.map(readRoleName), apiRequest?.body?.roleRef?.name ?? []].flat()
   const isGranted = createRoleTest(roleNames, targets.flatMap(listAggregatedRoles))
   const namesInRequest = [apiRequest?.name, apiRequest?.body?.name].filter(Boolean)
-  // Writing a role, or an object that the label-permission webhook guards, is checked against the stored one.
+  // A write to a role, or to an object that the label-permission webhook guards, is checked against the stored object.
   const isWritten = (object: KubernetesObject) =>
     namesInRequest.includes(readObjectName(object).name) &&
     (ROLES_AND_BINDINGS.includes(object.kind ?? '') || object.apiVersion?.includes('.') === true)
@@ -76,13 +87,13 @@ function createRbacTest(targets: readonly Target[], query: Query): ReadTest {
 }
 
 /**
- * Tests whether an object is a binding for the user of the question. A binding applies through a participant that the
- * question names, or through a group that Kubernetes adds.
+ * Creates a predicate for the bindings that can apply to the query's user. One of their subjects must match a
+ * participant, or a group that Kubernetes adds.
  */
 export function createBindingTest({ participants, request }: Query): (object: KubernetesObject) => boolean {
   const groups = new Set(listParticipantGroups(participants, request))
   const hasUnknownGroups = request !== undefined && 'verb' in request && request.hasUnknownGroups === true
-  const isMeant = (declared: DeclaredParticipant) => {
+  const matchesUser = (declared: DeclaredParticipant) => {
     if (declared.type === 'group' && (hasUnknownGroups || groups.has(declared.name))) return true
     return (
       participants.some(
@@ -95,7 +106,7 @@ export function createBindingTest({ participants, request }: Query): (object: Ku
       (declared.type === 'group' && hasPlaceholder(declared.name))
     )
   }
-  return object => isBindingObject(object) && object.memo(readDeclaredParticipants).some(isMeant)
+  return object => isBindingObject(object) && object.memo(readDeclaredParticipants).some(matchesUser)
 }
 
 export const listBindings = memoizeByObject((target: Target) => appliedObjects(target).filter(isBindingObject))
@@ -103,8 +114,8 @@ export const listBindings = memoizeByObject((target: Target) => appliedObjects(t
 export const listAggregatedRoles = memoizeByObject((target: Target) => appliedObjects(target).filter(isAggregatedRole))
 
 /**
- * An answer about a connection reads a policy that can select an end, and what such a policy refers to, such as the
- * labels of a Namespace.
+ * Creates a predicate for the objects that a connection query reads: policies that can select an end, and objects that
+ * those policies reference, such as labeled Namespaces.
  */
 function createConnectionTest(targets: readonly Target[], participants: readonly Participant[]): ReadTest {
   const ends = participants.map(participant => describeEnd(participant, targets))

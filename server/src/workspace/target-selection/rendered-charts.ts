@@ -1,7 +1,7 @@
 /**
- * Decides which charts are rendered whole for a question. A repository can have a hundred. Those that may have a participant
- * come first. Of all others, only the templates that can print a kind which the answer reads are rendered, to see
- * whether they are relevant.
+ * Decides which charts to render fully for a query, because a repository can have a hundred. Charts that may have a
+ * participant are rendered first. The other charts are tested for relevance by rendering only the templates that can
+ * print a kind that the query reads.
  */
 
 import type { Participant } from '../../analyzers/reads.ts'
@@ -31,13 +31,16 @@ export interface ChartSearch {
   built: readonly Target[]
   /** The charts that are selected, or that contain the open file. */
   needed: readonly InstallableChart[]
-  /** Another target is selected, or contains the open file. */
+  /** True if the user selected a target, or a target other than a chart contains the open file. */
   isNarrowed: boolean
 }
 
 /**
- * Returns one release of each chart that can matter: the selected and open charts, those whose text mentions what the
- * question names, and those that can add a role or policy to them.
+ * Renders one release of each chart that can affect a query. Rendering is slow, so charts are taken in three stages:
+ *
+ * 1. The charts that the user has selected or opened.
+ * 2. The charts whose text mentions a participant, such as the name of the service account.
+ * 3. All other charts if a participant is still missing; otherwise only the charts that add a relevant role or policy.
  */
 export function* renderChartsFor(
   query: Query,
@@ -48,44 +51,29 @@ export function* renderChartsFor(
   if (charts.length === 0) return []
   const built = search.built.filter(isEnabled)
   const participants = query.participants.map(participant => withKnownNamespace(participant, built))
-  const isKnown = (participant: Participant) =>
-    built.some(
-      target =>
-        hasParticipant(target, participant) || (isEntryPoint(target) && mayHaveParticipant(target, participant)),
-    )
 
-  const neededReleases = yield* mapTask(
-    charts.filter(chart => needed.includes(chart)),
-    chart => chooseRelease(chart, participants, releaseOptions),
-  )
-  const isInNeeded = (participant: Participant) => neededReleases.some(release => hasParticipant(release, participant))
-  const others = query.skipsCharts ? [] : charts.filter(chart => !needed.includes(chart))
-  const render = function* (wantedCharts: readonly InstallableChart[]) {
-    return [
-      ...neededReleases,
-      ...(yield* chooseReleases(
-        wantedCharts,
-        participants,
-        releaseOptions,
-        participant => isKnown(participant) || isInNeeded(participant),
-      )),
-    ]
-  }
+  const neededCharts = charts.filter(chart => needed.includes(chart))
+  const neededReleases = yield* mapTask(neededCharts, chart => chooseRelease(chart, participants, releaseOptions))
+  const knownTargets = [...built, ...neededReleases]
+  const isFound = (participant: Participant) => knownTargets.some(target => mayDefineParticipant(target, participant))
+  const render = (batch: readonly InstallableChart[]) => chooseReleases(batch, participants, releaseOptions, isFound)
 
-  const mentioning = others.filter(chart => chart.isNamed || mentionsParticipant(chart, participants))
-  const likelyReleases = yield* render(mentioning)
-  if (needsAllCharts(query, [...built, ...likelyReleases], search)) return yield* render(others)
-  const remaining = others.filter(chart => !mentioning.includes(chart))
-  const relevant = yield* findRelevantReleases(
-    remaining,
-    [...built, ...likelyReleases],
-    { ...query, participants },
-    releaseOptions,
-  )
-  return [...likelyReleases, ...relevant]
+  const otherCharts = query.skipsCharts ? [] : charts.filter(chart => !needed.includes(chart))
+  const likelyCharts = otherCharts.filter(chart => chart.isNamed || mentionsParticipant(chart, participants))
+  const likelyReleases = yield* render(likelyCharts)
+
+  const targets = [...knownTargets, ...likelyReleases]
+  if (needsAllCharts(query, targets, search)) return [...neededReleases, ...(yield* render(otherCharts))]
+  const remainingCharts = otherCharts.filter(chart => !likelyCharts.includes(chart))
+  const relevant = yield* findRelevantReleases(remainingCharts, targets, { ...query, participants }, releaseOptions)
+  return [...neededReleases, ...likelyReleases, ...relevant]
 }
 
-/** The releases of the charts that add something to an answer about these targets. */
+/** Checks whether a target defines a participant, or is an entry point whose unread sources may define it. */
+const mayDefineParticipant = (target: Target, participant: Participant): boolean =>
+  hasParticipant(target, participant) || (isEntryPoint(target) && mayHaveParticipant(target, participant))
+
+/** Renders the charts that contribute to an answer about these targets. */
 function* findRelevantReleases(
   charts: readonly InstallableChart[],
   targets: readonly Target[],
@@ -102,7 +90,10 @@ function* findRelevantReleases(
   return (yield* findRelated({ charts, built: [], kinds, participants, releaseOptions, createTest })).releases
 }
 
-/** Tests whether a release has an object that the answer reads, or binds one of its participants. */
+/**
+ * Creates a predicate for releases that have an object that the query reads, or that declare a participant in any
+ * namespace.
+ */
 function createReleaseTest(query: Query, isRead: ReadTest): (release: Target) => boolean {
   const isOutsideRelease: ReadTest = (object, release) =>
     !isNamespaced(object) || findDeployedNamespace(object, release) !== ANYWHERE
@@ -117,8 +108,8 @@ function createReleaseTest(query: Query, isRead: ReadTest): (release: Target) =>
 }
 
 /**
- * A chart has no namespace of its own. If the question names none either, and the other files have the workload in exactly
- * one, the chart is installed there. In "default", its copy of the workload would escape the policies of those files.
+ * Fills in a participant's missing namespace if the built targets have the participant in exactly one namespace. Charts
+ * are then installed there. In "default", a chart's copy of the workload would escape the policies of those targets.
  */
 function withKnownNamespace(participant: Participant, built: readonly Target[]): Participant {
   if (participant.namespace !== undefined || participant.name === undefined || !isAccountOrPods(participant))
@@ -128,11 +119,11 @@ function withKnownNamespace(participant: Participant, built: readonly Target[]):
   return further.length === 0 ? { ...participant, namespace } : participant
 }
 
-/** Whether any chart can have what the question is about. */
+/** Checks whether all charts must be rendered, because a participant is still missing or nothing narrows the query. */
 function needsAllCharts(query: Query, targets: readonly Target[], { needed, isNarrowed }: ChartSearch): boolean {
   const hasAny = targets.some(target => hasAnyParticipant(target, query))
   if (isAboutEverything(query) && !query.participants.some(canBeNamedAfterRelease)) {
-    // A list names the charts that lose to an entry point.
+    // A list needs the charts even if they lose to an entry point, because it names them as not shown.
     const isList = query.analyzer !== undefined && query.request === undefined
     return !hasAny && !isNarrowed && needed.length === 0 && (isList || !targets.some(isEntryPoint))
   }
@@ -141,7 +132,8 @@ function needsAllCharts(query: Query, targets: readonly Target[], { needed, isNa
       target =>
         hasParticipant(target, participant) || (isEntryPoint(target) && mayHaveParticipant(target, participant)),
     )
-  // Every cluster has pods in kube-system, and others can be known by their labels alone.
+  // Once one participant is found, do not search for pods in kube-system, which every cluster has, or for pods given
+  // only by labels.
   const canBeAbsent = ({ namespace, name }: Participant) =>
     hasAny && (namespace === 'kube-system' || name === undefined)
   return query.participants
@@ -150,8 +142,8 @@ function needsAllCharts(query: Query, targets: readonly Target[], { needed, isNa
 }
 
 /**
- * Whether the text of a chart suggests that it has a participant. A name is written in the chart, as after "name:" or
- * "fullName:", or it is made from the name of the chart, like most labels.
+ * Guesses from a chart's text whether it has a participant. Either the name appears in the chart, for example after
+ * "name:" or "fullName:", or the participant's name or a label contains the chart's name.
  */
 function mentionsParticipant(chart: InstallableChart, participants: readonly Participant[]): boolean {
   return participants.some(participant => {
@@ -164,7 +156,10 @@ function mentionsParticipant(chart: InstallableChart, participants: readonly Par
 
 const hasText = (chart: InstallableChart, word: string): boolean => searchedText(chart).includes(word)
 
-/** The templates and values, without comments and quotes, and with a line break after each value. */
+/**
+ * Returns a chart's templates and values, normalized for searching: no comments or quotes, and a line break after each
+ * value.
+ */
 const searchedText = memoizeByObject(({ chart }: InstallableChart): string =>
   chart.files
     .filter(({ path }) => /(?:^|\/)(?:templates\/.*(?<!NOTES\.txt)|values\.yaml)$/.test(path))

@@ -22,15 +22,15 @@ export function* walkNodes(root: Node): Generator<Node> {
   }
 }
 
-interface Bonds {
+interface AliasReferences {
   /** Aliases outside that refer to an anchor inside. */
   inbound: AliasNode[]
   /** Anchors outside that an alias inside refers to. */
   outbound: Node[]
 }
 
-/** The references between `inside`, subtrees of `root`, and the rest of the document. */
-function bondsOf(root: Node, inside: readonly Node[]): Bonds {
+/** Finds the alias references that cross between the subtrees `inside` and the rest of the document. */
+function findCrossingReferences(root: Node, inside: readonly Node[]): AliasReferences {
   const nodes = new Set<Node>()
   for (const subtree of inside) for (const node of walkNodes(subtree)) nodes.add(node)
   const outbound = [...nodes].flatMap(node =>
@@ -54,11 +54,11 @@ const aliasesIn = memoizeByObject((root: Node): ReadonlyMap<Node, AliasNode[]> =
 
 /** The subtrees can be removed: no other alias refers to an anchor in them. */
 export const canRemoveSubtrees = (root: Node, inside: readonly Node[]): boolean =>
-  bondsOf(root, inside).inbound.length === 0
+  findCrossingReferences(root, inside).inbound.length === 0
 
 /** The subtrees can move to `offset`: every anchor is still before its aliases, and no name is defined twice. */
 export function canMoveSubtrees(root: Node, inside: readonly Node[], offset: number): boolean {
-  const { inbound, outbound } = bondsOf(root, inside)
+  const { inbound, outbound } = findCrossingReferences(root, inside)
   if (inbound.length + outbound.length === 0) return true
   const names = [...walkNodes(root)].flatMap(node => node.anchor ?? [])
   return (
@@ -68,7 +68,10 @@ export function canMoveSubtrees(root: Node, inside: readonly Node[], offset: num
   )
 }
 
-/** The path to the same value without aliases or merge keys before it; the value itself can be an alias. */
+/**
+ * Resolves the aliases and merge keys along `path`, and returns the path at which the value is written. The value
+ * itself can still be an alias.
+ */
 export function canonicalPath(root: Node, path: Path): Path {
   const last = path.at(-1)
   if (last === undefined) return path
@@ -77,7 +80,7 @@ export function canonicalPath(root: Node, path: Path): Path {
   return pathTo(root, changeTarget.child) ?? path
 }
 
-/** The path to a child where the text contains it; undefined within a key. */
+/** Finds the path to an entry or item by its offset; undefined if it is inside a complex key. */
 function pathTo(root: Node, wanted: Child): Path | undefined {
   const path: (string | number)[] = []
   for (let node = root; isCollection(node); ) {

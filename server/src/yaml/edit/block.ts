@@ -14,7 +14,7 @@ import {
 import type { TextLines } from './render.ts'
 import { offsetAfterHead } from './slot.ts'
 import { deletion, insertion, type SpanEdit } from './span-edit.ts'
-import { earliestChildStart, findChildLines, type Unit } from './unit.ts'
+import { type ChildLines, earliestChildStart, findChildLines } from './unit.ts'
 
 /** Adds a child to a block collection: before number `index`, or at the end. */
 export function addToBlock(
@@ -38,7 +38,7 @@ export function placeInBlock(
 ): SpanEdit[] | undefined {
   const { text } = document
   const { length } = childrenOf(into)
-  if (!isRegular(text, into, Math.min(index, length - 1))) return undefined
+  if (!hasRegularLayout(text, into, Math.min(index, length - 1))) return undefined
   const eol = detectLineEnding(text)
   const blank = isSpaced(document, into) ? eol : ''
   if (index >= length) return [insertion(findChildLines(document, into, length - 1).end, eol + blank + body)]
@@ -50,7 +50,7 @@ export function placeInBlock(
 /** Removes one of several children from a block collection, with its comments. */
 export function removeFromBlock(document: YamlDocument, from: Collection, index: number): SpanEdit[] | undefined {
   const { text } = document
-  if (!isRegular(text, from, index)) return undefined
+  if (!hasRegularLayout(text, from, index)) return undefined
   const unit = findChildLines(document, from, index)
   if (!unit.inline) return [deletion(...wholeLines(text, ...withBlanks(document, from, index, unit)))]
   const next = findChildLines(document, from, index + 1)
@@ -58,8 +58,11 @@ export function removeFromBlock(document: YamlDocument, from: Collection, index:
   return [deletion(unit.head, isNothingBetween ? skipBlanks(text, next.start) : unit.end)]
 }
 
-/** The lines of a child, with the empty lines between it and the previous one, or the next one if it is the first. */
-function withBlanks(document: YamlDocument, from: Collection, index: number, unit: Unit): [number, number] {
+/**
+ * Returns the range to delete for a child. If a blank line or the end of the text follows, the range includes the blank
+ * lines above the child (below, for the first child), so that no double spacing remains.
+ */
+function withBlanks(document: YamlDocument, from: Collection, index: number, unit: ChildLines): [number, number] {
   const { text } = document
   let { start, end } = unit
   const below = afterBreak(text, end)
@@ -80,37 +83,49 @@ function withBlanks(document: YamlDocument, from: Collection, index: number, uni
   return [start, end]
 }
 
-/** Writes a value in a block: `head` after the colon or dash and `gap` spaces, the indented lines of `body` below. */
+/**
+ * The text of a new value. `head` follows the colon or dash after `gap` spaces, and the indented `body` lines go below
+ * it.
+ */
 interface Replacement {
   head: string
   body: TextLines
   gap?: number
 }
 
-/** Replaces a block collection; `holder` is the child that contains it, undefined for the root. */
+/**
+ * Returns the text edits that replace a block mapping or sequence, or undefined if its layout is too unusual to edit.
+ * `parent` is the entry or item whose value is the collection, and is undefined for the root.
+ */
 export function replaceBlock(
   document: YamlDocument,
-  holder: Child | undefined,
+  parent: Child | undefined,
   collection: Collection,
   { head, body, gap = 1 }: Replacement,
 ): SpanEdit[] | undefined {
   const { text } = document
-  if (!isRegular(text, collection, 0)) return undefined
-  const first = findChildLines(document, collection, 0)
-  const { end } = findChildLines(document, collection, childrenOf(collection).length - 1)
+  if (!hasRegularLayout(text, collection, 0)) return undefined
+  const firstChild = findChildLines(document, collection, 0)
+  const lastChild = findChildLines(document, collection, childrenOf(collection).length - 1)
+  const span = { start: firstChild.start, end: lastChild.end }
   const eol = detectLineEnding(text)
-  if (!holder || first.inline) return [{ span: { start: first.start, end }, newText: [head, ...body].join(eol) }]
-  const at = offsetAfterHead(text, holder)
-  if (at === undefined || at > first.start) return undefined
-  const lines =
-    body.length > 0
-      ? { span: { start: first.start, end }, newText: body.join(eol) }
-      : deletion(...wholeLines(text, first.start, end))
-  return head ? [insertion(at, ' '.repeat(gap) + head), lines] : [lines]
+
+  // The root, or a collection that starts on the line of its dash ("- name: web"), is replaced in place.
+  if (!parent || firstChild.inline) return [{ span, newText: [head, ...body].join(eol) }]
+
+  // Otherwise `head`, such as "[]", goes after the parent's colon, and `body` replaces the lines below it.
+  const headOffset = offsetAfterHead(text, parent)
+  if (headOffset === undefined || headOffset > span.start) return undefined
+  const bodyEdit =
+    body.length > 0 ? { span, newText: body.join(eol) } : deletion(...wholeLines(text, span.start, span.end))
+  return head ? [insertion(headOffset, ' '.repeat(gap) + head), bodyEdit] : [bodyEdit]
 }
 
-/** The child starts a line in the first child's column, with only dashes before the first. No "? key" entries. */
-function isRegular(text: string, collection: Collection, index: number): boolean {
+/**
+ * Checks whether a child can be edited line by line: only spaces and dashes precede the first child (no "? key"), and a
+ * later child starts its own line in the same column.
+ */
+function hasRegularLayout(text: string, collection: Collection, index: number): boolean {
   const [first] = childrenOf(collection)
   const child = childrenOf(collection)[index]
   if (!first || !child || !/^[\s\ufeff-]*$/.test(text.slice(lineStart(text, first.start), first.start))) return false

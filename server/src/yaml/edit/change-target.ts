@@ -45,7 +45,7 @@ export function valueNodeAt(root: Node | undefined, path: Path): Node | undefine
   return node
 }
 
-/** The collection at `path`, also through an alias, with those that contain it. */
+/** Returns the collection at `path`, following aliases, together with its ancestors. */
 export function collectionAt(
   root: Node | undefined,
   path: Path,
@@ -63,15 +63,15 @@ function childAt(collection: Node, step: string | number): Omit<ChangeTarget, 'a
   }
   if (collection.type !== 'mapping' || typeof step === 'number') return undefined
   const field = fieldOf(collection, step)
-  const parent = field && (field.merged ? holderOf(collection, field.entry, 0) : collection)
+  const parent = field && (field.merged ? findMappingWithEntry(collection, field.entry, 0) : collection)
   return parent && { parent, index: parent.entries.indexOf(field.entry), child: field.entry, value: field.entry.value }
 }
 
 /** The depth of nested merges that is supported. go-yaml has no limit, but usually there is one level. */
 const MERGE_DEPTH = 8
 
-/** The mapping that contains `entry`, among those that a merge key of `mapping` refers to. */
-function holderOf(mapping: MappingNode, entry: Entry, depth: number): MappingNode | undefined {
+/** Finds the mapping in which `entry` is written: `mapping` itself, or a mapping that it merges with "<<". */
+function findMappingWithEntry(mapping: MappingNode, entry: Entry, depth: number): MappingNode | undefined {
   if (mapping.entries.includes(entry)) return mapping
   if (depth === MERGE_DEPTH) return undefined
   for (const { key, value } of mapping.entries) {
@@ -79,7 +79,7 @@ function holderOf(mapping: MappingNode, entry: Entry, depth: number): MappingNod
     const source = deref(value)
     const sources = source?.type === 'sequence' ? source.items.map(item => deref(item.value)) : [source]
     for (const mergedNode of sources) {
-      const holder = mergedNode?.type === 'mapping' ? holderOf(mergedNode, entry, depth + 1) : undefined
+      const holder = mergedNode?.type === 'mapping' ? findMappingWithEntry(mergedNode, entry, depth + 1) : undefined
       if (holder) return holder
     }
   }

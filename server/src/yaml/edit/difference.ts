@@ -18,17 +18,16 @@ export function isSameJson(a: Json, b: Json): boolean {
 }
 
 /**
- * The changes inside a collection that turn `from` into `to`, so that unchanged parts keep their text and comments;
- * undefined if the values have nothing in common.
+ * Diffs two collections into the changes that turn `from` into `to`, so that unchanged parts keep their text and
+ * comments. Returns undefined for scalars, different types, an empty list, or mappings without a common key.
  */
 export function changesBetweenValues(path: Path, from: Json, to: Json): Change[] | undefined {
-  if (Array.isArray(from) && Array.isArray(to))
-    return from.length && to.length ? betweenLists(path, from, to) : undefined
+  if (Array.isArray(from) && Array.isArray(to)) return from.length && to.length ? diffLists(path, from, to) : undefined
   if (!isMap(from) || !isMap(to)) return undefined
-  return Object.keys(from).some(key => Object.hasOwn(to, key)) ? betweenMaps(path, from, to) : undefined
+  return Object.keys(from).some(key => Object.hasOwn(to, key)) ? diffMaps(path, from, to) : undefined
 }
 
-function betweenMaps(path: Path, from: JsonMap, to: JsonMap): Change[] {
+function diffMaps(path: Path, from: JsonMap, to: JsonMap): Change[] {
   const changes: Change[] = []
   for (const [key, value] of Object.entries(to)) {
     if (!Object.hasOwn(from, key)) changes.push({ op: 'insert', path, key, value })
@@ -39,7 +38,7 @@ function betweenMaps(path: Path, from: JsonMap, to: JsonMap): Change[] {
 }
 
 /** Keeps the common items at both ends of the lists. The items between are changed, added or removed one by one. */
-function betweenLists(path: Path, from: Json[], to: Json[]): Change[] {
+function diffLists(path: Path, from: Json[], to: Json[]): Change[] {
   const shorter = Math.min(from.length, to.length)
   let head = 0
   while (head < shorter && isSameJson(from[head] ?? null, to[head] ?? null)) head++

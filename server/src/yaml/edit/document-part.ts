@@ -27,7 +27,10 @@ export interface SeparatePart {
   changes: Change[]
 }
 
-/** The item that contains all changes; undefined if there is none, or it cannot be parsed separately. */
+/**
+ * Extracts the list item that contains all changes as a small document, which is faster to reparse. Returns undefined
+ * if there is no such item, or if it cannot be parsed separately.
+ */
 export function cutOutChangedItem(document: YamlDocument, changes: readonly Change[]): SeparatePart | undefined {
   const path = commonItem(changes)
   const changeTarget = path && findChangeTarget(document.root, path)
@@ -53,7 +56,7 @@ export function cutOutChangedItem(document: YamlDocument, changes: readonly Chan
   }
 }
 
-/** The path of the innermost item that contains every collection of the changes. */
+/** Returns the path of the innermost list item that contains all collections affected by the changes. */
 function commonItem(changes: readonly Change[]): Path | undefined {
   const [first, ...others] = changes.flatMap(collectionsOf)
   if (!first) return undefined

@@ -38,7 +38,7 @@ export function addToFlow(
     : addAfter(document, into, lines, style)
 }
 
-/** Between the brackets of an empty collection. A comment there stays after the child. */
+/** Inserts the first child into empty brackets, before any comment in them. */
 function addToEmpty(text: string, into: Collection, body: string): SpanEdit[] {
   const inside = insideOf(into)
   if (text.slice(inside.start, inside.end).trim() !== '') return [insertion(inside.start, body)]
@@ -57,6 +57,7 @@ function addBefore(
   return [insertion(unit.start, `${indentAll(lines, unit.column).join(style.break)},${style.break}`)]
 }
 
+/** Appends a child to a non-empty flow collection, on its own line if the last child has its own line. */
 function addAfter(document: YamlDocument, into: Collection, lines: TextLines, style: DocumentStyle): SpanEdit[] {
   const { text } = document
   const last = childrenOf(into).at(-1)
@@ -73,8 +74,8 @@ function addAfter(document: YamlDocument, into: Collection, lines: TextLines, st
 }
 
 /**
- * Removes children that follow each other from a flow collection, with their commas, and with their lines if they have them
- * for themselves.
+ * Removes `count` consecutive children from a flow collection with their commas. Whole lines are removed if they
+ * contain nothing else.
  */
 export function removeFromFlow(
   document: YamlDocument,
@@ -96,7 +97,7 @@ export function removeFromFlow(
     ? [deletion(...wholeLines(text, findChildLines(document, from, index).start, lineEnd(text, stop)))]
     : undefined
   if (comma !== undefined)
-    return edits ?? [deletion(...inLine(text, child.start, stop, index + count === children.length))]
+    return edits ?? [deletion(...includeAdjacentSpaces(text, child.start, stop, index + count === children.length))]
   const before = commaAfter(text, endOfItem(document, from, index - 1))
   if (before === undefined) return undefined
   if (!edits && text.slice(before + 1, child.start).trim() === '') return [deletion(before, stop)]
@@ -109,8 +110,10 @@ function removeOnly(text: string, from: Collection, start: number, stop: number)
   return [around.trim() === '' ? deletion(inside.start, inside.end) : deletion(start, stop)]
 }
 
-/** Also removes the spaces after the child, or those before it if it is the last one or ends its line. */
-function inLine(text: string, start: number, stop: number, isLast: boolean): [number, number] {
+/**
+ * Extends a child's range over its trailing spaces, or over its leading spaces if it ends the collection or the line.
+ */
+function includeAdjacentSpaces(text: string, start: number, stop: number, isLast: boolean): [number, number] {
   const next = skipBlanks(text, stop)
   if (!isLast && next < lineEnd(text, stop) && text[next] !== '#') return [start, next]
   let first = start
@@ -149,7 +152,7 @@ function commaAfter(text: string, end: number): number | undefined {
   return text[at] === ',' ? at : undefined
 }
 
-/** After a comment that follows on the line, or `offset` itself. */
+/** Returns the end of the line if a comment follows `offset`, and otherwise `offset`. */
 function afterComment(text: string, offset: number): number {
   return text[skipBlanks(text, offset)] === '#' ? lineEnd(text, offset) : offset
 }

@@ -28,7 +28,7 @@ export function joinItem(document: YamlDocument, path: Path, to: Path): EditStep
   if (value.open || value.anchor || value.tag || value.entries.length === 0) return undefined
   if (value.entries.some(({ key }) => isMergeKey(key)) || [...walkNodes(value)].includes(into)) return undefined
   if (!canMoveSubtrees(root, nodes, into.end)) return undefined
-  const taken = takenIn(document, value, to)
+  const taken = removeCollidingEntries(document, value, to)
   if (taken === undefined) return undefined
   if (taken.length > 0) return { edits: [], next: [...taken, { op: 'join', path, to }] }
   const isRewritten = value.flow || into.flow
@@ -37,19 +37,19 @@ export function joinItem(document: YamlDocument, path: Path, to: Path): EditStep
   return isAlone && !isRewritten ? joinBlock(document, item, into, path) : joinEach(document, item, value, path, to)
 }
 
-/** Removes existing entries with the same names; undefined if one has a value. */
-function takenIn({ root }: YamlDocument, { entries }: MappingNode, to: Path): Change[] | undefined {
+/** Returns changes that remove the colliding keys from the mapping at `to`; undefined if any has a non-empty value. */
+function removeCollidingEntries({ root }: YamlDocument, { entries }: MappingNode, to: Path): Change[] | undefined {
   const taken = entries.flatMap(({ key }) => findChangeTarget(root, [...to, keyName(key)]) ?? [])
-  const isNothing = ({ value }: ChangeTarget) =>
+  const isEmpty = ({ value }: ChangeTarget) =>
     isCollection(value) ? childrenOf(value).length === 0 : nodeToValue(value) === null
-  if (!taken.every(isNothing)) return undefined
+  if (!taken.every(isEmpty)) return undefined
   const names = entries.map(({ key }) => keyName(key)).filter(name => findChangeTarget(root, [...to, name]))
   return names.map(name => ({ op: 'remove', path: [...to, name] }))
 }
 
 /**
- * The item's own lines without its dash, with the indentation of their new place. Comments above the dash are placed
- * above them.
+ * Joins two block mappings by copying the item's lines, reindented and without the dash. Comments above the dash are
+ * copied with them.
  */
 function joinBlock(document: YamlDocument, item: ChangeTarget, into: MappingNode, path: Path): EditStep | undefined {
   const { text } = document
@@ -74,7 +74,7 @@ function joinBlock(document: YamlDocument, item: ChangeTarget, into: MappingNode
 const shift = (line: string, from: number, pad: string): string =>
   line.trim() === '' ? line.slice(from) : pad + line.slice(Math.min(from, indentOfLine(line, 0)))
 
-/** The entries one by one. Comments of the item are placed above the target item, if that has its own lines. */
+/** Joins by moving the entries one by one. This is the fallback for flow style and for items that share a line. */
 function joinEach(
   document: YamlDocument,
   item: ChangeTarget,
@@ -88,6 +88,10 @@ function joinEach(
   return { edits, next: [...moves, { op: 'remove', path }] }
 }
 
+/**
+ * Returns an edit that copies the comments around `item` to above the node at `to`; undefined if the layout does not
+ * allow that.
+ */
 function commentsAbove(
   document: YamlDocument,
   item: ChangeTarget,

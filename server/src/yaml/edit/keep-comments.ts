@@ -4,8 +4,7 @@ import { afterBreak, detectLineEnding, indentOfLine, lineEnd, lineStart } from '
 import type { SpanEdit } from './span-edit.ts'
 
 /**
- * The same edits without losing comments: where text is replaced or moved, its comments are kept on their own lines.
- * The edits are in the order of the text.
+ * Adjusts edits so that any comment they would delete is reinserted on its own line. `edits` must be sorted by offset.
  */
 export function keepComments({ text, comments }: YamlDocument, edits: readonly SpanEdit[]): SpanEdit[] {
   if (comments.length === 0) return [...edits]
@@ -22,13 +21,16 @@ export function keepComments({ text, comments }: YamlDocument, edits: readonly S
   return kept
 }
 
-/** For an edit that begins at the end of a line. */
+/** Reinserts the comments below the current line, for an edit that begins at the end of that line. */
 function afterLine(text: string, { span, newText }: SpanEdit, comments: readonly string[]): SpanEdit {
   const indent = ' '.repeat(indentOfLine(text, afterBreak(text, span.start)))
   return { span, newText: comments.map(comment => detectLineEnding(text) + indent + comment).join('') + newText }
 }
 
-/** Above the line where the edit begins. Removes earlier edits on that line from `earlier`, and joins them. */
+/**
+ * Reinserts the comments above the edit's first line. Earlier edits on that line are popped from `earlier` and merged
+ * into the result, to avoid overlaps.
+ */
 function aboveLine(text: string, edit: SpanEdit, comments: readonly string[], earlier: SpanEdit[]): SpanEdit {
   const start = lineStart(text, edit.span.start)
   let joined = edit

@@ -1,4 +1,4 @@
-/** Lines of a text by offset. Like in go-yaml, LF, CRLF and a single CR end a line. */
+/** Offset-based line utilities. As in go-yaml, LF, CRLF and a single CR end a line. */
 
 const isBreak = (code: number): boolean => code === 0x0a || code === 0x0d
 

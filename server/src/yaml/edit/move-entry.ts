@@ -27,21 +27,19 @@ export function moveEntry(document: YamlDocument, path: Path, to: Path): EditSte
   if ([...walkNodes(child.value)].includes(into) || !canMoveSubtrees(root, inside, into.end)) return undefined
   const taken = findChangeTarget(root, [...to, key])
   if (taken) {
-    const isNothing = isCollection(taken.value)
-      ? childrenOf(taken.value).length === 0
-      : nodeToValue(taken.value) === null
+    const isEmpty = isCollection(taken.value) ? childrenOf(taken.value).length === 0 : nodeToValue(taken.value) === null
     const again: Change[] = [
       { op: 'remove', path: [...to, key] },
       { op: 'moveEntry', path, to },
     ]
-    return isNothing ? { edits: [], next: again } : undefined
+    return isEmpty ? { edits: [], next: again } : undefined
   }
   return parent.flow || into.flow
     ? rewrite(document, changeTarget, path, to, key)
     : copy(document, changeTarget, path, into)
 }
 
-/** The entry's own text, with the indentation of its new place. */
+/** Moves an entry between block mappings by copying its reindented source lines. */
 function copy(
   document: YamlDocument,
   { parent, index }: ChangeTarget,
@@ -65,7 +63,8 @@ function shifted(line: string, from: number, to: number): string {
 }
 
 /**
- * Writes the entry again, to move it from or to a flow collection; undefined if a comment or an alias would be lost.
+ * Moves an entry from or to a flow mapping by serializing its value again. Returns undefined if a comment, anchor, tag
+ * or alias would be lost.
  */
 function rewrite(
   document: YamlDocument,

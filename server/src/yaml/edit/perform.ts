@@ -33,10 +33,13 @@ export function performChange(document: YamlDocument, change: Change): EditStep 
     case 'remove':
       return performRemove(document, change.path)
     case 'insert':
-      return fill(document, change.path, { [change.key]: change.value }) ?? finalStep(insertEntry(document, change))
+      return (
+        fillEmptyCollection(document, change.path, { [change.key]: change.value }) ??
+        finalStep(insertEntry(document, change))
+      )
     case 'append':
       return (
-        fill(document, change.path, [change.value]) ??
+        fillEmptyCollection(document, change.path, [change.value]) ??
         finalStep(appendValue(document, change.path, change.value, change.index))
       )
     case 'edit':
@@ -53,10 +56,10 @@ export function performChange(document: YamlDocument, change: Change): EditStep 
 }
 
 /**
- * The most changes inside a collection that are applied one by one, because each needs to parse the text. With more,
- * the collection is written again.
+ * The maximum number of changes that a `set` is split into, because each change reparses the text. Above this limit,
+ * the whole collection is replaced.
  */
-const FEW = 20
+const MAX_SEPARATE_CHANGES = 20
 
 function performSet(document: YamlDocument, path: Path, value: Json): EditStep | undefined {
   const old = valueNodeAt(document.root, path)
@@ -65,14 +68,18 @@ function performSet(document: YamlDocument, path: Path, value: Json): EditStep |
   if (isSameJson(from, value)) return finalStep([])
   if (document.template && hasTemplatePart(document.text.slice(old.start, old.end))) return undefined
   const next = isOwnText(old) ? changesBetweenValues(path, from, value) : undefined
-  return next && next.length <= FEW ? { edits: [], next } : finalStep(replaceValue(document, path, value))
+  return next && next.length <= MAX_SEPARATE_CHANGES
+    ? { edits: [], next }
+    : finalStep(replaceValue(document, path, value))
 }
 
 /** A collection that contains all of its entries itself: no merge key or template adds any. */
 const isOwnText = (node: Node): boolean =>
   isCollection(node) && !node.open && !(node.type === 'mapping' && node.entries.some(entry => isMergeKey(entry.key)))
 
-/** Removes all equal keys one after the other. If only the last were removed, the one before it would apply. */
+/**
+ * Removes an entry or item. Duplicate keys are all removed, because otherwise an earlier duplicate would take effect.
+ */
 function performRemove(document: YamlDocument, path: Path): EditStep | undefined {
   const edits = removeChild(document, path)
   const parent = findChangeTarget(document.root, path)?.parent
@@ -82,10 +89,10 @@ function performRemove(document: YamlDocument, path: Path): EditStep | undefined
 }
 
 /**
- * The first entry or item of a collection that is empty, null or missing. It gets the style of its neighbors, without
- * brackets.
+ * Adds the first child to a collection that is empty, null or missing, by writing `value` as the whole collection. It
+ * then gets the style of its neighbors instead of keeping `[]` or `{}`. Returns undefined in all other cases.
  */
-function fill(document: YamlDocument, path: Path, value: Json): EditStep | undefined {
+function fillEmptyCollection(document: YamlDocument, path: Path, value: Json): EditStep | undefined {
   const old = valueNodeAt(document.root, path)
   const key = path.at(-1)
   if (!old) {
@@ -120,8 +127,8 @@ function editEmbeddedText(
 }
 
 /**
- * Replaces the key at `path`, with the same quotes. Does nothing if the mapping already has the new key, or has the old
- * one twice, because then the other one would apply.
+ * Renames the key at `path` and keeps its quotes. Returns undefined if the new key already exists, or if the old key
+ * has a duplicate, which would then take effect.
  */
 function rename(document: YamlDocument, path: Path, to: string): SpanEdit[] | undefined {
   const { root } = document
@@ -129,8 +136,9 @@ function rename(document: YamlDocument, path: Path, to: string): SpanEdit[] | un
   if (!changeTarget || !isEntry(changeTarget.child) || changeTarget.child.key.type !== 'scalar') return undefined
   if (path.at(-1) === to) return []
   const { key } = changeTarget.child
-  const isMore = key.anchor !== undefined || hasPlaceholder(key.text) || (key.tag !== undefined && key.tag !== '!!str')
-  if (isMore || key.start === key.end || findChangeTarget(root, [...path.slice(0, -1), to])) return undefined
+  const isSpecialKey =
+    key.anchor !== undefined || hasPlaceholder(key.text) || (key.tag !== undefined && key.tag !== '!!str')
+  if (isSpecialKey || key.start === key.end || findChangeTarget(root, [...path.slice(0, -1), to])) return undefined
   if (
     changeTarget.parent.type === 'mapping' &&
     changeTarget.parent.entries.some(otherEntry => isSameKey(otherEntry.key, key))

@@ -13,7 +13,7 @@ import { removeChild } from './remove.ts'
 import { applySpanEdits, type Pieces, rewritePieces, type SpanEdit } from './span-edit.ts'
 import { breaksTemplate } from './template.ts'
 
-/** The document after some of a plan's changes, with the pieces of the original text. */
+/** A document partway through a plan. `pieces` tracks which ranges of the original text remain. */
 export interface EditedDocument {
   document(): DocumentPart
   pieces: Pieces
@@ -31,7 +31,7 @@ export function applyChanges(draft: EditedDocument, changes: readonly Change[]):
     if (without) {
       current = without
       waiting = waiting.slice(items.length)
-      // Starts with the last item, so that the numbers of those before it stay the same.
+      // Rebases from the last item backward, so that the earlier indexes stay valid.
       for (const item of items.toReversed()) {
         const next = waiting.map(waitingChange => rebaseChange(waitingChange, item))
         if (next.includes('lost')) return undefined
@@ -39,8 +39,8 @@ export function applyChanges(draft: EditedDocument, changes: readonly Change[]):
       }
       continue
     }
-    const change = withLast(current.document(), first)
-    current = carryOutOne(current, change)
+    const change = resolveMoveToEnd(current.document(), first)
+    current = applyOneChange(current, change)
     const next = rest.map(waitingChange => rebaseChange(waitingChange, change))
     if (next.includes('lost')) return undefined
     waiting = next.filter(rebasedChange => typeof rebasedChange === 'object')
@@ -48,7 +48,7 @@ export function applyChanges(draft: EditedDocument, changes: readonly Change[]):
   return undefined
 }
 
-/** The first changes that remove items of the same list, in its order and without its first item. */
+/** Returns the leading changes that can be batched: removals from one list, with ascending indexes above 0. */
 function itemsToRemove(draft: EditedDocument, changes: readonly Change[]): readonly Change[] {
   const [first] = changes
   if (first?.op !== 'remove' || changes[1]?.op !== 'remove') return []
@@ -69,20 +69,22 @@ function itemsToRemove(draft: EditedDocument, changes: readonly Change[]): reado
   return end < 0 ? changes : changes.slice(0, end)
 }
 
-/** Parses the text once for all of them; undefined if their lines depend on each other, or one cannot be removed. */
+/**
+ * Removes several items with a single reparse. Returns undefined if their edits overlap or an item cannot be removed.
+ */
 function removeTogether(draft: EditedDocument, items: readonly Change[]): EditedDocument | undefined {
   const document = draft.document()
   const edits: SpanEdit[] = []
   for (const { path, count } of runsOf(document, items)) {
     const removalEdits = removeChild(document, path, count)
-    if (!removalEdits || !canMake(document, removalEdits)) return undefined
+    if (!removalEdits || !canApplyEdits(document, removalEdits)) return undefined
     edits.push(...removalEdits)
   }
   const pieces = rewritePieces(draft.pieces, edits)
   return pieces && { document: once(() => edited(document, edits)), pieces }
 }
 
-/** In brackets, items that follow each other share their commas, so they are removed as one. */
+/** Groups consecutive items of a flow sequence into runs. They share commas, so each run is removed at once. */
 function runsOf({ root }: YamlDocument, items: readonly Change[]): { path: Path; count: number }[] {
   const isFlow = findChangeTarget(root, items[0]?.path ?? [])?.parent.flow
   const runs: { path: Path; count: number }[] = []
@@ -94,25 +96,25 @@ function runsOf({ root }: YamlDocument, items: readonly Change[]): { path: Path;
   return runs
 }
 
-/** For a move to the end, uses the current number of items. */
-function withLast(document: YamlDocument, change: Change): Change {
+/** Replaces `before: Infinity` in a move with the current length of the list. */
+function resolveMoveToEnd(document: YamlDocument, change: Change): Change {
   if (change.op !== 'move' || Number.isFinite(change.before)) return change
   const sequence = collectionAt(document.root, change.path.slice(0, -1))?.node
   return { ...change, before: sequence ? childrenOf(sequence).length : 0 }
 }
 
-function carryOutOne(draft: EditedDocument, change: Change): EditedDocument | undefined {
+function applyOneChange(draft: EditedDocument, change: Change): EditedDocument | undefined {
   const document = draft.document()
   const step = performChange(document, change)
   if (!step) return undefined
   if (step.edits.length === 0) return applyChanges(draft, step.next)
-  if (!canMake(document, step.edits)) return undefined
+  if (!canApplyEdits(document, step.edits)) return undefined
   const pieces = rewritePieces(draft.pieces, step.edits)
   // The text only has to be parsed again if another change follows, and most plans have one change.
   return pieces && applyChanges({ document: once(() => edited(document, step.edits)), pieces }, step.next)
 }
 
-const canMake = (document: YamlDocument, edits: readonly SpanEdit[]): boolean =>
+const canApplyEdits = (document: YamlDocument, edits: readonly SpanEdit[]): boolean =>
   !edits.some(edit => isUnreadable(document, edit) || (document.template && breaksTemplate(document.text, edit)))
 
 /** The lines of an edit contain text that cannot be parsed. */

@@ -37,10 +37,10 @@ export function canBePlain(text: string, inFlow: boolean): boolean {
   if (/:(?:\s|$)|\s#/.test(text)) return false
   // go-yaml also ends a word in brackets at a question mark.
   if (inFlow && /[,?[\]{}]/.test(text)) return false
-  return !resolves(text.toLowerCase())
+  return !resolvesToNonString(text.toLowerCase())
 }
 
-const resolves = (word: string): boolean => WORDS.has(word) || NUMBERS.some(number => number.test(word))
+const resolvesToNonString = (word: string): boolean => WORDS.has(word) || NUMBERS.some(number => number.test(word))
 
 /** The string in the requested style, or in the most similar one that preserves it. */
 export function formatScalar(text: string, wanted: Quote, inFlow: boolean): string {

@@ -8,8 +8,8 @@ import { removeFromFlow } from './flow.ts'
 import type { SpanEdit } from './span-edit.ts'
 
 /**
- * Removes an entry or item, or several that follow each other in brackets. The last one leaves the equivalent `{}` or `[]`.
- * Does nothing if an alias elsewhere needs a part of it.
+ * Removes an entry or item, or `count` consecutive children of a flow collection. Removing the only child leaves `{}`
+ * or `[]`. Returns undefined if an alias elsewhere refers to an anchor in the removed text.
  */
 export function removeChild(document: YamlDocument, path: Path, count = 1): SpanEdit[] | undefined {
   const changeTarget = findChangeTarget(document.root, path)
@@ -27,7 +27,7 @@ export function removeChild(document: YamlDocument, path: Path, count = 1): Span
   })
 }
 
-/** The child that contains the target's parent; undefined if the parent is the root. */
+/** Returns the entry or item whose value is the changed collection; undefined if that collection is the root. */
 export function holderOfTarget({ above, parent }: ChangeTarget) {
   const around = above.at(-2)
   return around && childrenOf(around).find(child => child.value === parent)

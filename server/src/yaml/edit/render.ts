@@ -80,21 +80,21 @@ export function renderBlockItem(value: Json, key: string, style: DocumentStyle):
 /** A value inside a flow collection, or a flow collection itself. */
 export function renderFlow(value: Json, key: string, isItem: boolean, style: DocumentStyle): TextLines {
   if (!isJsonCollection(value)) return [scalarText(value, key, isItem, style, true)]
-  const isTall = isList(value) ? style.tallLists() && value.some(isJsonCollection) : style.tallMaps()
-  const inner = isTall ? style : withOneLineStyle(style)
+  const isMultiline = isList(value) ? style.tallLists() && value.some(isJsonCollection) : style.tallMaps()
+  const inner = isMultiline ? style : withOneLineStyle(style)
   return isList(value)
-    ? collect(
+    ? joinInBrackets(
         '[',
         ']',
         value.map(item => renderFlow(item, key, true, inner)),
-        isTall,
+        isMultiline,
         style,
       )
-    : collect(
+    : joinInBrackets(
         '{',
         '}',
         Object.entries(value).map(([name, entryValue]) => renderFlowEntry(name, entryValue, inner)),
-        isTall,
+        isMultiline,
         style,
       )
 }
@@ -106,8 +106,14 @@ export function renderFlowEntry(key: string, value: Json, style: DocumentStyle):
 }
 
 /** Children between their brackets: on one line, or on separate lines if that is the document's style. */
-function collect(open: string, close: string, children: TextLines[], isTall: boolean, style: DocumentStyle): TextLines {
-  if (!isTall || children.length === 0) {
+function joinInBrackets(
+  open: string,
+  close: string,
+  children: TextLines[],
+  isMultiline: boolean,
+  style: DocumentStyle,
+): TextLines {
+  if (!isMultiline || children.length === 0) {
     return [`${open}${children.map(lines => lines.join('')).join(`,${style.space()}`)}${close}`]
   }
   const rows = children.flatMap((lines, i) => (i < children.length - 1 ? withComma(lines) : lines))
@@ -134,7 +140,10 @@ interface Literal {
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters to find
 const UNFIT = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/
 
-/** undefined for a single line, and if the header would need an indentation number or a "+". */
+/**
+ * Converts a string to a literal block scalar. Returns undefined for a single line, for characters that need escaping,
+ * and if the header would need an indentation indicator or "+".
+ */
 function literalOf(text: string): Literal | undefined {
   if (!text.includes('\n') || /^\s/.test(text) || text.endsWith('\n\n') || UNFIT.test(text)) return undefined
   const lines = text.split('\n')

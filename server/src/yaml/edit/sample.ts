@@ -5,7 +5,10 @@ import type { DocumentPart } from './document-part.ts'
 import { columnOfOffset, indentOfLine, lineStart, startsLine } from './lines.ts'
 import { canBePlain, type Quote } from './quote.ts'
 
-/** The observed style of a document (see Style). Maps have one entry per key; "" applies to all. */
+/**
+ * The formatting observed in a document (see `DocumentStyle`). The maps are indexed by YAML key, with "" as the
+ * fallback.
+ */
 export interface Sample {
   step?: number
   dash?: number
@@ -20,7 +23,7 @@ export interface Sample {
 }
 
 /** The number of nodes that are examined. */
-const ENOUGH = 120
+const MAX_SAMPLED_NODES = 120
 
 interface Seen {
   node: Node
@@ -31,7 +34,10 @@ interface Seen {
   holder: number | undefined
 }
 
-/** Examines `near` first, the value of `key` or an item in it, and then its parents. The first observation applies. */
+/**
+ * Samples the formatting of `near` and then of its ancestors, so that the nearest example of each style property wins.
+ * `key` is the key that `near` appears under, as its value or as a list item.
+ */
 export function sampleStyleAround(
   { text, around }: DocumentPart,
   near: Collection,
@@ -40,7 +46,7 @@ export function sampleStyleAround(
 ): Sample {
   const sample: Sample = { items: new Map(), values: new Map(), brackets: new Map() }
   const walked = new Set<Node>()
-  let left = ENOUGH
+  let left = MAX_SAMPLED_NODES
   const places = [
     ...(around?.above ?? []).map(node => ({ node, text: around?.text ?? '' })),
     ...[...above, near].map(node => ({ node, text })),
@@ -48,7 +54,7 @@ export function sampleStyleAround(
   for (const { node, text } of places.reverse()) {
     const stack: Seen[] = [{ node, key: node === near ? key : '', isItem: false, holder: undefined }]
     for (let next = stack.pop(); next && left-- > 0; next = stack.pop()) {
-      look(text, next, sample)
+      sampleNode(text, next, sample)
       if (walked.has(next.node)) continue
       walked.add(next.node)
       stack.push(...below(next, left))
@@ -68,25 +74,25 @@ function below({ node, key }: Seen, most: number): Seen[] {
 const keyOfChild = (child: Child, key: string) =>
   isEntry(child) ? { key: keyName(child.key), isItem: false } : { key, isItem: true }
 
-function look(text: string, seen: Seen, sample: Sample): void {
+function sampleNode(text: string, seen: Seen, sample: Sample): void {
   const { node } = seen
-  if (node.type === 'scalar') lookAtScalar(node, seen, sample)
+  if (node.type === 'scalar') sampleScalar(node, seen, sample)
   const first = isCollection(node) ? childrenOf(node)[0] : undefined
   if (!isCollection(node) || !first) return
   if (isEntry(first) && first.key.type === 'scalar') sample.keys ??= quoteIn(first.key)
-  if (node.type === 'sequence' && first.value.type === 'scalar') keep(sample.brackets, seen.key, node.flow)
-  if (node.flow) lookAtFlow(text, node, first, sample)
-  else lookAtBlock(text, first, seen, sample)
+  if (node.type === 'sequence' && first.value.type === 'scalar') recordIfFirst(sample.brackets, seen.key, node.flow)
+  if (node.flow) sampleFlow(text, node, first, sample)
+  else sampleBlock(text, first, seen, sample)
 }
 
-function lookAtScalar(node: ScalarNode, { key, isItem, holder }: Seen, sample: Sample): void {
+function sampleScalar(node: ScalarNode, { key, isItem, holder }: Seen, sample: Sample): void {
   // A string that needs quotes says nothing about the author's preference.
   if (holder === undefined || typeof node.value !== 'string' || !canBePlain(node.value, false)) return
-  keep(isItem ? sample.items : sample.values, key, quoteIn(node))
+  recordIfFirst(isItem ? sample.items : sample.values, key, quoteIn(node))
 }
 
-function lookAtFlow(text: string, node: Collection, first: Child, sample: Sample): void {
-  // Not by the start of the line, which can be far away: a whole file can be one line.
+function sampleFlow(text: string, node: Collection, first: Child, sample: Sample): void {
+  // Avoids searching for the line start, which is slow if the whole file is one line.
   const ownLine = /[\r\n]/.test(text.slice(node.start, first.start))
   if (node.type === 'mapping') sample.tallMaps ??= ownLine
   else if (node.items.some(item => isCollection(item.value))) sample.tallLists ??= ownLine
@@ -99,7 +105,7 @@ function lookAtFlow(text: string, node: Collection, first: Child, sample: Sample
   }
 }
 
-function lookAtBlock(text: string, first: Child, { holder }: Seen, sample: Sample): void {
+function sampleBlock(text: string, first: Child, { holder }: Seen, sample: Sample): void {
   const column = columnOfOffset(text, first.start)
   const owner = holder === undefined ? undefined : columnOfOffset(text, holder)
   if (!isEntry(first)) {
@@ -109,7 +115,7 @@ function lookAtBlock(text: string, first: Child, { holder }: Seen, sample: Sampl
   } else if (owner !== undefined && startsLine(text, first.start)) sample.step ??= Math.max(1, column - owner)
 }
 
-function keep<T>(map: Map<string, T>, key: string, value: T): void {
+function recordIfFirst<T>(map: Map<string, T>, key: string, value: T): void {
   for (const sampleKey of [key, '']) if (!map.has(sampleKey)) map.set(sampleKey, value)
 }
 

@@ -52,13 +52,19 @@ export function replaceValue(document: YamlDocument, path: Path, value: Json): S
 const typeOf = (value: Json): Node['type'] =>
   Array.isArray(value) ? 'sequence' : isJsonCollection(value) ? 'mapping' : 'scalar'
 
-/** Replaces the content of a value. Its anchor stays, as long as aliases get a value of the same type from it. */
+/**
+ * Returns a collection's keys and values. If the new value has the same type, only these nodes are lost, and the
+ * collection's own anchor stays valid.
+ */
 const nodesIn = (node: Node): Node[] =>
   isCollection(node)
     ? childrenOf(node).flatMap(child => (isEntry(child) ? [child.key, child.value] : [child.value]))
     : []
 
-/** The style near the value, starting with its own. */
+/**
+ * Returns the style for a replacement value. The old value's quotes, brackets and spacing take precedence over the
+ * surrounding style.
+ */
 function styleFor(
   document: YamlDocument,
   { parent, above, child, value: old }: ChangeTarget,
@@ -93,11 +99,11 @@ function setInFlow(
   return [insertion(colon ?? child.key.end, colon === undefined ? `: ${newText}` : ` ${newText}`)]
 }
 
-/** The old value's text with its tag. The anchor stays for the aliases that refer to it. */
+/** Returns an edit that replaces a child's value and tag. The anchor is kept for the aliases that refer to it. */
 function inPlaceOf(document: YamlDocument, child: Child, newText: string): SpanEdit {
   const { value: old } = child
   const end = nodeEnd(document, old)
-  // A comment can only follow quotes and brackets without a space.
+  // A comment can directly follow a quote or bracket, but needs a space after a plain scalar.
   const after = document.text[end] === '#' ? ' ' : ''
   if (!old.tag) return { span: { start: old.start, end }, newText: newText + after }
   const anchor = old.anchor ? `&${old.anchor} ` : ''

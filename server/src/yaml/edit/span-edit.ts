@@ -6,7 +6,7 @@ export interface SpanEdit {
   newText: string
 }
 
-/** A text during several edits: parts of the original text, with new text between them. */
+/** A piece table for a text that is being edited: spans of the original text, with inserted strings between them. */
 export type Pieces = readonly (Span | string)[]
 
 /** Edits the text that `pieces` represent; undefined if two edits overlap or one exceeds the end. */
@@ -48,7 +48,7 @@ function split(piece: Span | string, length: number): [Span | string, (Span | st
   ]
 }
 
-/** The pieces as edits of the original text, in its order. They do not touch each other. */
+/** Converts a piece table to sorted, non-adjacent edits of the original text. */
 export function piecesToEdits(text: string, pieces: Pieces): SpanEdit[] {
   const edits: SpanEdit[] = []
   let end = 0

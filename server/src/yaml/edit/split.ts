@@ -34,7 +34,7 @@ export function splitItem(document: YamlDocument, path: Path): EditStep | undefi
   return edits && { edits, next: [{ op: 'remove', path }] }
 }
 
-/** The entry's own lines after a dash. Comments above the entry are placed above the dash. */
+/** Formats an entry's source lines as a new block item. Comments above the entry go above the dash. */
 function itemOf(document: YamlDocument, { parent, index }: ChangeTarget, item: ChangeTarget): string {
   const { text } = document
   const unit = findChildLines(document, parent, index)
@@ -44,6 +44,7 @@ function itemOf(document: YamlDocument, { parent, index }: ChangeTarget, item: C
   return `${above.replaceAll(/^[ \t]+/gm, dash)}${dash}-${entry.slice(dash.length + 1)}`
 }
 
+/** Adds an entry of a flow mapping as a new `{key: value}` item after `item`. */
 function addBraced(
   document: YamlDocument,
   changeTarget: ChangeTarget,
@@ -60,7 +61,7 @@ function addBraced(
   return addToBlock(document, parent, index + 1, [`-${' '.repeat(gap - 1)}${first}`, ...rest])
 }
 
-/** The entry's own text in braces, on the same number of lines; undefined if a comment would be lost. */
+/** Wraps an entry's source text in braces, preserving its line breaks; undefined if a comment would be lost. */
 function bracedLines(document: YamlDocument, { parent, index }: ChangeTarget, entry: Entry): TextLines | undefined {
   const { text, comments } = document
   const unit = findChildLines(document, parent, index)

@@ -29,8 +29,8 @@ export interface DocumentStyle {
 }
 
 /**
- * The style near a collection, where the nearest example applies. `above` are the collections that contain it, starting
- * with the root. Everything is computed on first use, because most edits need nothing.
+ * Detects the formatting around the collection `near`; the nearest example wins. `above` lists its ancestors from the
+ * root. Sampling is lazy, because most edits need no style.
  */
 export function detectStyleAround(
   document: DocumentPart,

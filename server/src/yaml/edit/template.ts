@@ -1,7 +1,7 @@
 import { afterBreak, breakBefore, isBlankLine, lineAbove, lineEnd, lineStart, skipBlanks } from './lines.ts'
 import type { SpanEdit } from './span-edit.ts'
 
-/** Template parts that control which lines exist. Without one of them, the others would not match. */
+/** Matches template control actions such as `{{ if }}` and `{{ end }}`. Deleting one can unbalance the template. */
 const CONTROL = /\{%|\{\{-?\s{0,99}(?:if|else|end|range|with|define|block|include|template)\b/
 
 const PART = /\{\{|\{%/
@@ -10,8 +10,8 @@ const PART = /\{\{|\{%/
 export const hasTemplatePart = (text: string): boolean => PART.test(text)
 
 /**
- * The edit would remove one half of a template's block, write next to a template part that is the value, or remove or
- * add lines next to template lines. It is unknown whether the result would be valid.
+ * Checks whether an edit may break a template: it deletes a control action, inserts directly before a template part, or
+ * adds or removes lines next to a template line.
  */
 export function breaksTemplate(text: string, { span, newText }: SpanEdit): boolean {
   const gone = text.slice(span.start, span.end)

@@ -14,7 +14,7 @@ import {
 import { offsetAfterColon } from './slot.ts'
 
 /** The lines of a child of a block collection. */
-export interface Unit {
+export interface ChildLines {
   /** The start of its first line, including its comment lines; with `inline`, the start of the child itself. */
   start: number
   /** The start of the child. */
@@ -30,7 +30,7 @@ export interface Unit {
   inline: boolean
 }
 
-export function findChildLines(document: YamlDocument, collection: Collection, index: number): Unit {
+export function findChildLines(document: YamlDocument, collection: Collection, index: number): ChildLines {
   const { text } = document
   const child = childrenOf(collection)[index] as Child
   const column = columnOfOffset(text, child.start)
@@ -52,7 +52,7 @@ export function earliestChildStart(document: YamlDocument, collection: Collectio
   return before ? contentEnd(document, before) : 0
 }
 
-/** Comment lines directly above, in the same column. */
+/** Extends `start` over the comment lines directly above it in the same column, but not past the offset `floor`. */
 function startWithComments(text: string, start: number, column: number, floor: number): number {
   let first = start
   for (;;) {
@@ -64,7 +64,10 @@ function startWithComments(text: string, start: number, column: number, floor: n
   }
 }
 
-/** Comment lines below with deeper indentation, and empty lines between them. */
+/**
+ * Extends `end` over the following comment lines that are indented deeper than `column`, and the blank lines between
+ * them.
+ */
 function endWithComments(text: string, end: number, column: number): number {
   let last = end
   let at = end

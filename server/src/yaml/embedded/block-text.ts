@@ -29,7 +29,7 @@ const leading = (text: string, line: TextLine): number => {
   return at - line.start
 }
 
-/** The text of a literal or folded scalar of `host`; undefined if its lines cannot be identified. */
+/** Maps the text of a literal or folded scalar to offsets in `host`; undefined if its lines cannot be identified. */
 export function mapBlockScalarText(host: string, node: ScalarNode): ScalarText | undefined {
   const [header, ...lines] = linesBetween(host, node.start, node.end)
   const first = lines.find(line => line.start + leading(host, line) < line.end)
@@ -55,11 +55,11 @@ function literalText(host: string, lines: TextLine[], indent: number, header: st
   return isEnded && !/^.[1-9]?-/.test(header) ? `${text}\n` : text
 }
 
-/** Empty lines at the end of a block that keeps them are part of its text, but not of its node. */
+/** Restores the trailing empty lines of a `|+` block, which are in its value but outside its node's span. */
 const withKeptBreaks = (text: string, whole: string): string =>
   whole.length > text.length && whole.startsWith(text) && whole.slice(text.length).trim() === '' ? whole : text
 
-/** The last break of a block that strips it is not part of the text. */
+/** Maps each line of a literal scalar to its host span. The final line break of a `|-` block is excluded. */
 function literalRuns(host: string, lines: TextLine[], indent: number, text: string): Run[] {
   let at = 0
   return lines.map(line => {

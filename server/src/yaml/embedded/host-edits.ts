@@ -23,10 +23,15 @@ export function toHostEdits(
   )
   const convertedEdits = attemptedEdits.filter(edit => edit !== undefined)
   if (convertedEdits.length < edits.length) return []
-  return reads(host, node, scalar, convertedEdits) === applySpanEdits(scalar.text, edits) ? convertedEdits : []
+  return reparseEditedScalar(host, node, scalar, convertedEdits) === applySpanEdits(scalar.text, edits)
+    ? convertedEdits
+    : []
 }
 
-/** A string in single quotes cannot get line breaks. For a plain one, this depends on its context. */
+/**
+ * Converts an edit inside a quoted scalar to a host edit. Returns undefined for a line break in single quotes, and for
+ * plain scalars, whose rules depend on the context.
+ */
 function quotedEdit(node: ScalarNode, scalar: ScalarText, { span, newText }: SpanEdit): SpanEdit | undefined {
   if (node.style === 'plain') return undefined
   const spanInHost = hostSpan(scalar, span)
@@ -34,7 +39,7 @@ function quotedEdit(node: ScalarNode, scalar: ScalarText, { span, newText }: Spa
   return newText.includes('\n') ? undefined : { span: spanInHost, newText: newText.replaceAll("'", "''") }
 }
 
-/** If whole lines are added or removed, this includes their indentation. */
+/** Converts an edit inside a block scalar to a host edit. Whole lines are added or removed with their indentation. */
 function blockEdit(host: string, scalar: ScalarText, indent: number, { span, newText }: SpanEdit): SpanEdit {
   const { text } = scalar
   const fromLineStart = startsLine(text, span.start)
@@ -58,8 +63,11 @@ const ENDS_LINE = /[\n\r]$/
 
 const startsLine = (text: string, offset: number): boolean => offset === 0 || text[offset - 1] === '\n'
 
-/** The scalar's text after the edits; undefined if it is no longer such a scalar. */
-function reads(
+/**
+ * Applies host edits to the scalar's source and reparses it, to verify them. Returns the new text, or undefined if the
+ * result is not a scalar of the same style.
+ */
+function reparseEditedScalar(
   host: YamlDocument,
   node: ScalarNode,
   scalar: ScalarText,
@@ -75,7 +83,7 @@ function reads(
   // The text that follows in the document would become part of the block's last line.
   if (ENDS_LINE.test(before) && !ENDS_LINE.test(raw) && end < host.text.length) return undefined
   if (scalar.indent === undefined) return mapFlowScalarText(raw, { ...node, start: 0, end: raw.length })?.text
-  // With its own key in column 0, an indentation indicator counts from there.
+  // The scalar is reparsed under a key in column 0, so its indentation indicator has to become absolute.
   const reindentedText = raw.replace(/^(.[-+]?)[1-9]/, `$1${scalar.indent}`)
   const { root } = parseDocument(`x: ${reindentedText}`)
   const value = root?.type === 'mapping' && root.entries.length === 1 ? root.entries[0]?.value : undefined

@@ -24,7 +24,10 @@ interface Piece {
   verbatim: boolean
 }
 
-/** The text of a quoted or plain scalar of `host`; undefined for an escape that neither YAML nor JSON supports. */
+/**
+ * Decodes a quoted or plain scalar and maps its text to offsets in `host`; undefined for an escape that neither YAML
+ * nor JSON supports.
+ */
 export function mapFlowScalarText(host: string, { style, start, end }: ScalarNode): ScalarText | undefined {
   const pieceAt = style === 'double' ? doublePiece : style === 'single' ? singlePiece : verbatim
   const quote = style === 'plain' ? 0 : 1
@@ -45,7 +48,10 @@ export function mapFlowScalarText(host: string, { style, start, end }: ScalarNod
   return { text, runs }
 }
 
-/** Line breaks with the white space around them. One becomes a space; for several, the first is removed. */
+/**
+ * Folds the line breaks and white space at `start`: one break becomes a space, and n breaks become n - 1. Returns
+ * undefined if there is no break.
+ */
 function foldPiece(host: string, start: number, stop: number): Piece | undefined {
   let at = start
   let breaks = 0
@@ -84,7 +90,7 @@ function doublePiece(host: string, at: number, stop: number): Piece | undefined 
   return { text: String.fromCodePoint(code), end: at + 2 + digits, verbatim: false }
 }
 
-/** A backslash at the end of a line: nothing, up to the first character of the next line. */
+/** Skips an escaped line break and the next line's indentation, which produce no text. */
 function joinedLine(host: string, at: number): Piece | undefined {
   const breakPattern = /(?:\r\n|\n|\r)[ \t]*/y
   breakPattern.lastIndex = at

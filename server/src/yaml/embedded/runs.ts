@@ -1,8 +1,8 @@
 import type { Span } from '../tree.ts'
 
 /**
- * A part of a scalar's text that is continuous in the text that contains it: character by character up to the end of
- * the part, or one escape for the whole part.
+ * Maps a segment of a scalar's decoded text to a contiguous span of the host document. The span is either verbatim text
+ * or a single escape sequence.
  */
 export interface Run {
   /** The offset in the scalar's text. */
@@ -54,7 +54,7 @@ export function hostSpan(scalar: ScalarText, span: Span): Span {
   return { start, end: span.end > span.start ? hostEnd(scalar, span.end) : start }
 }
 
-/** The character of the scalar's text at an offset of the host; undefined outside of the text. */
+/** Converts a host offset to an offset in the scalar's text; undefined outside of the scalar. */
 export function offsetInScalar({ runs, text }: ScalarText, host: number): number | undefined {
   let low = 0
   let high = runs.length

@@ -15,7 +15,10 @@ export function isJsonObject(text: string): boolean {
   }
 }
 
-/** The texts of these objects, each up to the end of its last line. None if YAML reads the text in the same way. */
+/**
+ * Splits off the JSON objects at the start of a file, each up to the end of its last line. Returns [] if the first
+ * object is a whole YAML document, which needs no special handling.
+ */
 export function leadingJsonObjects(text: string): string[] {
   const objects: string[] = []
   let start = 0
@@ -38,7 +41,7 @@ function endsDocument(text: string, offset: number): boolean {
   return true
 }
 
-/** undefined unless a valid object follows the white space at `from`. */
+/** Returns the end of the JSON object that follows `from` after white space; undefined if there is no valid object. */
 function endOfObject(text: string, from: number): number | undefined {
   const opening = /\s*\{(?=\s*["}])/y
   opening.lastIndex = from

@@ -59,7 +59,10 @@ export function parseIndentlessSequenceEntry(p: Parser): void {
   parseNode(p, 'block')
 }
 
-/** A node of a block mapping, or nothing if the next token belongs to the following part. */
+/**
+ * Parses a key or value of a block mapping and continues in state `next`. If the node is omitted, adds a null at offset
+ * `at`.
+ */
 function parseBlockMappingNode(p: Parser, next: number, at: number): void {
   const { kind } = peekToken(p.scanner)
   if (kind === KEY || kind === VALUE || kind === BLOCK_END) {

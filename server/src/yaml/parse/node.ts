@@ -22,7 +22,9 @@ import {
 } from './parser.ts'
 import { type Properties, parseProperties } from './properties.ts'
 
-/** The place of a node: in brackets, in a block, or in a block whose "- " need not be indented (that of a mapping). */
+/**
+ * The context of a node. 'indentless' is inside a block mapping, where a sequence's dashes need no extra indentation.
+ */
 export type NodeContext = 'flow' | 'block' | 'indentless'
 
 /** parserc.go, yaml_parser_parse_node: a whole alias or scalar, or the start of a collection. */
@@ -63,11 +65,11 @@ export function parseNode(p: Parser, context: NodeContext): void {
     takeToken(scanner)
     openMapping(builder, false, start, properties)
     p.state = BLOCK_MAPPING_KEY
-  } else parseNothing(p, properties)
+  } else parseEmptyNode(p, properties)
 }
 
-/** An anchor or a tag alone is a node. */
-function parseNothing(p: Parser, properties: Properties | undefined): void {
+/** Adds a null for a node without content. That is an error unless the node has an anchor or a tag. */
+function parseEmptyNode(p: Parser, properties: Properties | undefined): void {
   const token = peekToken(p.scanner)
   if (properties === undefined) reportErrorAtToken(p.scanner, 'did not find expected node content', token)
   addNull(p.builder, properties?.end ?? token.start, properties)

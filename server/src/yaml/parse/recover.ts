@@ -63,8 +63,8 @@ function leaveOrSkip(p: Parser, token: Token): void {
 }
 
 /**
- * In a block sequence, where "- " or its end is expected: keys in the column of the dashes, or between it and the
- * column of the last item's keys, belong to the last item.
+ * Recovers from an unexpected token in a block sequence. Under-indented keys are attached to the last item if it is a
+ * mapping, and otherwise start a new item.
  */
 export function recoverSequence(p: Parser, token: Token): void {
   if (token.kind !== KEY && token.kind !== BLOCK_MAPPING_START) {
@@ -83,8 +83,8 @@ export function recoverSequence(p: Parser, token: Token): void {
 }
 
 /**
- * In a block mapping, where a key or its end is expected: deeper keys belong to the last entry's mapping or otherwise
- * to this one, and items to the last entry's sequence.
+ * Recovers from an unexpected token in a block mapping. Over-indented keys join the last entry's mapping, or otherwise
+ * this mapping. Stray items join the last entry's sequence.
  */
 export function recoverMapping(p: Parser, token: Token): void {
   if (token.kind === BLOCK_MAPPING_START) {
@@ -101,13 +101,19 @@ export function recoverMapping(p: Parser, token: Token): void {
   } else leaveOrSkip(p, token)
 }
 
-/** Keys in the column of the surrounding dashes end at the next dash, or where the dashes end. */
+/**
+ * Checks whether the token ends a recovered mapping whose keys are in the column of the dashes. Such a mapping has no
+ * BLOCK_END of its own.
+ */
 export function endsLooseMapping(p: Parser, token: Token): boolean {
   if (!innermostCollection(p.builder)?.loose) return false
   return token.kind === BLOCK_END || token.kind === BLOCK_ENTRY || endsDocument(token.kind)
 }
 
-/** In brackets, where "," or the closing bracket is expected: if a node follows, a comma is missing. */
+/**
+ * Recovers from a missing "," in a flow collection. Skips to the next node or closing bracket, or past the next comma,
+ * and returns the token there.
+ */
 export function recoverFlow(p: Parser, token: Token): Token {
   let next = token
   while (!startsNode(next.kind) && !closesFlow(next.kind) && !endsDocument(next.kind)) {
@@ -119,7 +125,10 @@ export function recoverFlow(p: Parser, token: Token): Token {
   return next
 }
 
-/** In brackets: whether the wrong token ends them. */
+/**
+ * With error recovery, reports a mismatched bracket or the end of the document, and returns true so that the flow
+ * collection is closed.
+ */
 export function endsFlow(p: Parser, token: Token): boolean {
   if (!p.scanner.tolerant || !(closesFlow(token.kind) || endsDocument(token.kind))) return false
   reportErrorAtToken(p.scanner, 'did not find expected node content', token)

@@ -55,7 +55,7 @@ export function isAtEntry(s: Scanner): boolean {
   return isEntry(s, s.pos, column)
 }
 
-/** The same for the next line with content. The position is at a line break. */
+/** Like `isAtEntry`, for the next non-blank line. The scanner must be at a line break. */
 export function isEntryNext(s: Scanner): boolean {
   let lineStart = s.pos
   let pos = s.pos

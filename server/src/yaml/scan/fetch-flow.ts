@@ -37,7 +37,7 @@ export function fetchFlowEntry(s: Scanner): void {
 /** Whether the open brackets have to be treated as not closed. */
 export const isFlowCutOff = (s: Scanner): boolean => s.pos >= s.end || isAtDocumentMarker(s) || isAtEntry(s)
 
-/** Closes them at the last token. */
+/** Reports each unclosed bracket, and inserts its closing token after the last token. */
 export function closeFlows(s: Scanner): void {
   while (s.flowLevel > 0) {
     const { opened } = s.keys[s.flowLevel] as SimpleKey
@@ -67,8 +67,8 @@ function enterFlow(s: Scanner): void {
 }
 
 /**
- * Like in go-yaml, a level starts with the number of its bracket. So an empty "[]" or "{}" can no longer be a key
- * itself, and `[]: 1` is an empty list followed by other text.
+ * Leaves a flow level. As in go-yaml, the level's simple key initially has the opening bracket's token number, so this
+ * stops an empty "[]" or "{}" from being a key: `[]: 1` is an empty list followed by other text.
  */
 function leaveFlow(s: Scanner): void {
   if (s.flowLevel === 0) return

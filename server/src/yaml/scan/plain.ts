@@ -54,8 +54,8 @@ function scanGap(s: Scanner, indent: number): string {
 }
 
 /**
- * Whether the line at the position cannot continue a scalar, in a text with errors: "key: " never can. If the scalar
- * above it is in the place of a key, its colon is missing.
+ * With error recovery, checks whether the current line starts a new entry instead of continuing the scalar at `start`.
+ * If that scalar is in a key position, it is marked as a key with a missing colon.
  */
 function isCutOff(s: Scanner, start: number): boolean {
   if (s.flowLevel > 0) return isAtEntry(s)

@@ -4,7 +4,7 @@ import { SCALAR, STREAM_END, type Token } from './token.ts'
 
 /** The number of used tokens before the queue is shortened. */
 const MAX_TAKEN = 256
-/** The last of these, which the parser may still read. */
+/** The number of most recently consumed tokens that are not recycled, because the parser may still read them. */
 const HELD = 8
 
 /** Returns a token object to fill: one that is no longer used, or a new one. */
@@ -55,7 +55,7 @@ export function insertToken(s: Scanner, at: number, token: Token): void {
   queue[place] = token
 }
 
-/** Returns the first token. The one for the end of the text stays in the queue, and is returned every time. */
+/** Consumes the next token. STREAM_END stays in the queue, so that it can be peeked repeatedly. */
 export function takeToken(s: Scanner): void {
   if ((s.queue[s.head] as Token).kind === STREAM_END) return
   s.available = false

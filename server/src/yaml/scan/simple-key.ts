@@ -6,7 +6,7 @@ import { BLOCK_MAPPING_START, KEY, type Token, VALUE } from './token.ts'
 /** In characters, from the start of the key to its ":". */
 const MAX_KEY_LENGTH = 1024
 
-/** Whether there are more than 1024 characters between them, not counted in UTF-16 units. */
+/** Checks whether the key at `start` exceeds `MAX_KEY_LENGTH`, counted in code points and not in UTF-16 units. */
 function isTooLong(s: Scanner, start: number): boolean {
   const units = s.pos - start
   if (units <= MAX_KEY_LENGTH) return false
@@ -46,13 +46,13 @@ export function saveSimpleKey(s: Scanner): number {
   return s.flowLevel
 }
 
-/** Removes the mark from the token with that number, if it is still in the queue. */
+/** Marks a token as no longer starting a simple key, if it is still in the queue. */
 export function forgetToken(s: Scanner, tokenNumber: number): void {
   const waiting = s.queue[s.head + tokenNumber - s.parsed]
   if (waiting !== undefined) waiting.keyLevel = -1
 }
 
-/** The possible key at the current level is not a key. */
+/** Discards the candidate key of the current flow level. Reports a missing colon if a key was required. */
 export function removeSimpleKey(s: Scanner): void {
   const key = s.keys[s.flowLevel] as SimpleKey
   if (!key.possible) return

@@ -1,6 +1,7 @@
 /**
- * Finds "$NAME" as envsubst replaces it. Scripts and the configurations of programs have the same text and keep it, so it
- * only counts in a value of one word, such as "$APP", "web-$STAGE" or "$NETWORK/24", and not in a field for free text.
+ * Finds envsubst variables without braces ("$NAME"). Embedded scripts and configuration files use the same syntax
+ * literally, so as a heuristic only single-word values count ("$APP", "web-$STAGE", "$NETWORK/24"), and free-text
+ * fields are skipped.
  */
 import { childrenOf, isCollection, type Node, type Span } from '../tree.ts'
 

@@ -16,7 +16,10 @@ const readCode = (part: string): string =>
     .replace(/\s+/g, ' ')
     .trim()
 
-/** The branch of each offset. `before` is the branch in which the previous document of the file ends. */
+/**
+ * Returns a function that looks up the template branch at an offset. `before` is the branch that is still open at the
+ * end of the previous document.
+ */
 export function createBranchFinder(text: string, before: Branch): (offset: number) => Branch {
   const open = [...before]
   const changes = [{ start: 0, branch: before }]

@@ -5,8 +5,8 @@ const DEFINE = /\{\{-?\s*define\s/y
 const MAY_DEFINE = /\{\{-?\s*define\s/
 
 /**
- * The offsets where a definition of Helm starts or ends. Each is a text of its own, which other templates include. Without
- * any other text in between, the end of one is the start of the next.
+ * Returns the offsets where top-level Helm `define` blocks start and end, so that each is parsed as its own document.
+ * Adjacent blocks share one boundary.
  */
 export function findDefinitionBounds(text: string): number[] {
   if (!MAY_DEFINE.test(text)) return []
@@ -25,7 +25,9 @@ function isDefinition(text: string, { start }: TemplatePart): boolean {
   return DEFINE.test(text)
 }
 
-/** The start of the first line, and the end of the last one; none if they are not only for the definition. */
+/**
+ * Returns the start of a `define` block's first line and the end of its last line; [] if other text shares these lines.
+ */
 function linesOf(text: string, { start }: TemplatePart, { end }: TemplatePart): number[] {
   const first = text.lastIndexOf('\n', start) + 1
   const after = text.indexOf('\n', end) + 1 || text.length
@@ -36,8 +38,8 @@ const ELSE_OBJECT =
   /^\{\{-? ?else\b[^\n]{0,200}\}\}[ \t\r]{0,20}\n(?:[ \t]{0,20}(?:#[^\n]{0,200}|\{\{-? ?\$[^\n]{0,200}|\r)?\n){0,10}(?:apiVersion|kind):/gm
 
 /**
- * The offsets of each "else" between a role and a binding. They need no "---", because only one of them is written. Objects with
- * the same fields stay one document, so that answers depend on the condition.
+ * Returns the offset of each `{{ else }}` that separates a role from a binding. Such templates have no "---", because
+ * only one branch is rendered. Two roles or two bindings stay one document, so that answers depend on the condition.
  */
 export function findAlternativeBounds(text: string): number[] {
   if (!text.includes('{{')) return []

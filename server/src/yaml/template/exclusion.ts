@@ -2,7 +2,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Branch } from './branches.ts'
 
-/** What is known about an expression in a branch: that it is true, or equal to a constant, or the opposite. */
+/** A fact that holds in a branch: `expression` is truthy, or equals `constant`. It is negated if `isTrue` is false. */
 interface Literal {
   expression: string
   constant: string | undefined

@@ -77,9 +77,15 @@ function placeholdersAt(text: string, start: number): TemplatePart {
   return { start, end, ...OUTPUT }
 }
 
-/** The name of a role or a user can have any character, so there a placeholder is compared as it is written. */
+/**
+ * Matches a script placeholder in a namespace. Role and user names can contain any character, so the same text is taken
+ * literally there.
+ */
 const IN_NAMESPACE = String.raw`(?=[_<@%#({])(?<=^[ -]{0,80}namespace: ["']?[a-z\d-]{0,63})${SCRIPT_PLACEHOLDER.source}`
-/** YAML rejects these at the start of a value, or reads them as a mapping or a comment. "#@" is code of ytt. */
+/**
+ * Matches placeholders at the start of a value that YAML would reject, or read as a mapping or comment. "#@" starts ytt
+ * code.
+ */
 const AS_VALUE = String.raw`(?=[@%#{])(?<=^[ -]{0,80}(?:name|namespace|cidr|port): )(?:(?![^}\n]{0,60}: )${SCRIPT_PLACEHOLDER.source}|#@ .{1,200})`
 /** "$NAME" of a shell and "%s" of printf in a name or a namespace. `bare-variables.ts` finds "$NAME" in other values. */
 const NAME_VARIABLE = /(?=[$%])(?<=\bname(?:space)?: ["']?[\w.-]{0,63})(?:\$[A-Z][A-Z0-9_]*|%s\b)/
@@ -108,7 +114,7 @@ function findStart(text: string, from: number): RegExpExecArray | undefined {
   return undefined
 }
 
-/** Most texts have no part, and this is faster to find out. */
+/** A cheap prefilter, because most texts have no template parts. */
 const MARKS = /\{[{%#]|[$\ue000]|<\/?#|\[\[|%s\b|: [@%#]|(?:name|cidr|port): \{|namespace: ["']?[a-z\d-]{0,63}[_<@%#({]/
 
 /** The template parts of a text, in order. Parts that are not closed are text. */
@@ -143,7 +149,7 @@ const QUOTES = '"\'`'
 /** The longest part that is searched for quotes and braces, which keeps the work in proportion to the text. */
 const MAX_CODE = 1000
 
-/** After a quoted string that starts at `at`; -1 if it does not end on its line (one in "`" can have several lines). */
+/** Returns the offset after the quoted string at `at`; -1 if it is not closed. Only backtick strings can span lines. */
 function endOfQuote(text: string, at: number, limit: number): number {
   const quote = text[at] as string
   for (let i = at + 1; i < limit; i++) {
@@ -156,7 +162,10 @@ function endOfQuote(text: string, at: number, limit: number): number {
   return -1
 }
 
-/** After `closing`, ignoring it in quotes and in braces that the part opens itself. */
+/**
+ * Returns the offset after the `closing` delimiter, skipping quoted strings and nested braces. Falls back to a plain
+ * search.
+ */
 function endOfCode(text: string, from: number, closing: string): number {
   const limit = Math.min(from + MAX_CODE, text.length)
   let depth = 0
@@ -173,7 +182,7 @@ function endOfCode(text: string, from: number, closing: string): number {
   return plain < 0 ? -1 : plain + closing.length
 }
 
-function behind(text: string, closing: string, from: number): number {
+function offsetAfter(text: string, closing: string, from: number): number {
   const at = text.indexOf(closing, from)
   return at < 0 ? -1 : at + closing.length
 }
@@ -183,11 +192,11 @@ const GO_COMMENT = /^\{\{-?\s*\/\*/
 /** The end of the part that starts at `start`, with one of the three opening brackets. */
 function endOfPart(text: string, start: number): number {
   const bracket = text[start + 1]
-  if (bracket === '#') return behind(text, '#}', start + 2)
+  if (bracket === '#') return offsetAfter(text, '#}', start + 2)
   if (bracket === '%') return endOfCode(text, start + 2, '%}')
   if (GO_COMMENT.test(text.slice(start, start + 8))) {
-    const comment = behind(text, '*/', start)
-    return comment < 0 ? -1 : behind(text, '}}', comment)
+    const comment = offsetAfter(text, '*/', start)
+    return comment < 0 ? -1 : offsetAfter(text, '}}', comment)
   }
   const triple = text[start + 2] === '{'
   const end = endOfCode(text, start + (triple ? 3 : 2), '}}')

@@ -67,7 +67,7 @@ function adjacentParts(text: string, parts: readonly TemplatePart[]): PartGroup[
 }
 
 /** Whether the group represents whole lines, not a part of a scalar. */
-function isOfLines(text: string, { parts, start, end }: PartGroup, lineStart: number): boolean {
+function standsForWholeLines(text: string, { parts, start, end }: PartGroup, lineStart: number): boolean {
   const next = skipBlanks(text, end)
   if (!isLineEnd(text[next]) && text[next] !== '#') return false
   let last = start - 1
@@ -82,10 +82,11 @@ function isOfLines(text: string, { parts, start, end }: PartGroup, lineStart: nu
 }
 
 /**
- * An include can write a key such as "labels:", to which the next lines add entries. That is certain if they are deeper
- * than its output, and the line before it is a complete entry in the column of the output.
+ * Masks an include as a mapping key if it must end with one, such as "labels:", and otherwise returns undefined. That
+ * is the case if the next entries are indented deeper than its output, and the previous line is a complete entry in the
+ * output's column.
  */
-function asKey(
+function maskAsKey(
   text: string,
   { parts: [part, otherPart], start, end }: PartGroup,
   lineStart: number,
@@ -118,8 +119,8 @@ export function maskTemplateParts(text: string, parts: readonly TemplatePart[]):
     const between = text.slice(reached, group.start)
     const lineBreak = Math.max(between.lastIndexOf('\n'), between.lastIndexOf('\r'))
     if (lineBreak >= 0) lineStart = reached + lineBreak + 1
-    const ofLines = isOfLines(text, group, lineStart)
-    const key = ofLines ? asKey(text, group, lineStart) : undefined
+    const ofLines = standsForWholeLines(text, group, lineStart)
+    const key = ofLines ? maskAsKey(text, group, lineStart) : undefined
     for (const part of group.parts) {
       const glued = ofLines && text[part.start - 1] === ':' ? ' ' : ''
       const marks = key ?? glued + markOf(part, ofLines).repeat(part.end - part.start - glued.length)

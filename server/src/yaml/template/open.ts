@@ -52,7 +52,10 @@ function holdsPlaceholders({ node }: CollectionRange, lines: readonly LinePart[]
   return !linesIn(lines, node.start, node.end).next().done
 }
 
-/** A missing value that a template line below may write is a placeholder. Returns these lines. */
+/**
+ * Turns a missing value into a placeholder if a template line below it can render the value. Returns those template
+ * lines.
+ */
 function fillMissing({ node, limit }: CollectionRange, lines: readonly LinePart[], columnAt: ColumnAt): LinePart[] {
   const filled: LinePart[] = []
   const children = childrenOf(node)
@@ -88,7 +91,10 @@ function placesIn({ node, limit }: CollectionRange, regions: Regions): Collectio
   })
 }
 
-/** If "if" and "else" each start an item, the entries after "end" belong to both, but the tree has them in the last one. */
+/**
+ * Marks list items as open if their trailing entries are shared. When "if" and "else" each start an item, the entries
+ * after "end" belong to both, but the parser attaches them only to the last item.
+ */
 function openAlternativeItems({ node }: CollectionRange, regions: Regions): void {
   if (node.type !== 'sequence') return
   // A branch has a higher id than those around it.
@@ -112,8 +118,8 @@ function markOutput({ node }: Pick<CollectionRange, 'node'>): void {
 const MAX_STEPS = 1_000_000
 
 /**
- * Marks the collections that template lines may add to: those in the same column, otherwise the nearest that contain
- * them.
+ * Marks the collections that each template output line may extend: any collection in the line's column, and the nearest
+ * enclosing collection.
  */
 function openForLines(
   places: readonly CollectionRange[],

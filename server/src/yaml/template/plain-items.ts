@@ -1,4 +1,7 @@
-/** The tree of a template has the items of all branches. This finds the lists that the template can really print. */
+/**
+ * A template's tree contains the list items of all branches at once. This file finds combinations of items that can be
+ * rendered together.
+ */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { findLastIndexBefore } from '../../base/search.ts'
 import type { Entry, Item } from '../tree.ts'
@@ -6,7 +9,7 @@ import { type Branch, createBranchFinder } from './branches.ts'
 import { createExclusionTest } from './exclusion.ts'
 import { findTemplateParts } from './find-parts.ts'
 
-/** An item, or without an index, output of the template that can be any items. */
+/** A list item or, if `index` is missing, template output that can expand to any items. */
 interface Piece {
   start: number
   branch: Branch
@@ -14,8 +17,9 @@ interface Piece {
 }
 
 /**
- * For each branch in the list of an entry, the indexes of the items that are printed with it if other conditions are false.
- * Each list ends before the first output of the template, because the items from there on are unknown.
+ * Returns, for each template branch in a list, the indexes of the items that are rendered when that branch is taken and
+ * other conditions are false. Each result stops at the first template output, because the items from there on are
+ * unknown.
  */
 export function plainItemLists(text: string, { key, value }: Entry): number[][] {
   if (value.type !== 'sequence') return []
@@ -47,7 +51,10 @@ function piecesIn(text: string, from: number, items: readonly Item[]): Piece[] {
   ].sort((a, b) => a.start - b.start)
 }
 
-/** The branch, and the "else" of each condition that can be false together with those before it. */
+/**
+ * Returns `taken` plus the negation of every condition that can be assumed false without contradicting the earlier
+ * assumptions.
+ */
 function assumeOthersFalse(
   taken: Branch,
   conditions: readonly string[],

@@ -1,6 +1,7 @@
 /**
- * kubectl applies valid YAML as it is, also if "{#" in one string or comment and "#}" in another look like a template. So
- * in valid YAML, nothing that looks like a template part may hide other content, and comments alone do not make a template.
+ * Filters out false template parts in valid YAML, which kubectl applies literally. For example, "{#" in one string and
+ * "#}" in another must not mask the content between them. Template syntax that appears only in comments does not make a
+ * file a template.
  */
 
 import { findLastIndexBefore } from '../../base/search.ts'
@@ -31,7 +32,7 @@ function withVariables(parts: readonly TemplatePart[], variables: readonly Span[
   return [...parts, ...newVariables.map(span => ({ ...span, ...OUTPUT }))].sort((a, b) => a.start - b.start)
 }
 
-/** Whether the part reaches out of the key, value or comment in which it starts, or from one of these to another. */
+/** Checks whether a part extends past the scalar or comment in which it starts, or covers several of them. */
 function hidesContent({ start, end }: Span, texts: readonly Span[]): boolean {
   const enclosingEnd = endOfLast(texts, start)
   if (enclosingEnd > start) return end > enclosingEnd

@@ -1,6 +1,6 @@
 /**
- * A placeholder is a word between a pair of characters that no name of Kubernetes can have: <NAME>, {name}, ((name)),
- * @NAME@, %NAME%, __NAME__. Scripts and installers replace it before kubectl gets the file, each with its own pair.
+ * Recognizes placeholders that scripts and installers replace before kubectl reads a file: <NAME>, {name}, ((name)),
+ * @NAME@, %NAME% and __NAME__. Their delimiters are invalid in most Kubernetes names.
  */
 
 const WORD = String.raw`[\w .:=$/-]{1,60}`
@@ -18,7 +18,7 @@ const FORMS = [
   ['__', WORD, '__'],
 ]
 
-/** Go writes these for a missing value, so they are mistakes in what Helm has rendered. */
+/** Go templates print these for a missing value, so in Helm output they are mistakes and not placeholders. */
 const NOT_OF_GO = '(?!<nil>|<no value>)'
 
 export const SCRIPT_PLACEHOLDER = new RegExp(`${NOT_OF_GO}(?:${FORMS.map(form => form.join('')).join('|')})`)

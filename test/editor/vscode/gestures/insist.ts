@@ -4,9 +4,9 @@ const TRIES = 8
 const EACH = 5_000
 
 /**
- * Repeats a gesture until its effect shows. On a busy machine single ones get lost: a menu is closed by a refresh, a
- * hover is cancelled, a key comes before its binding, a code lens appears and moves the lines below it; so places on the
- * screen are looked up within the gesture.
+ * Retries a UI action until its effect is visible. On a busy machine, actions get lost: a refresh closes a menu, a
+ * hover is canceled, a key arrives before its binding, or a code lens shifts the lines. Look up screen positions inside
+ * `gesture`, so that each retry uses current ones.
  */
 export async function insist(gesture: () => Promise<unknown>, effect: Locator): Promise<void> {
   for (let tries = 1; ; tries++) {

@@ -7,8 +7,8 @@ export const menus = (page: Page) => {
   const titleButtons = page.locator('.editor-group-container.active .editor-actions .action-label')
 
   /**
-   * Opens the context menu on the first occurrence in view; labels of its entries. By key: after a right click
-   * of the browser's driver, VS Code 1.139 shows no hover any more.
+   * Opens the context menu on the first visible occurrence of `text`, and returns its labels. Uses the keyboard,
+   * because VS Code 1.139 stops showing hovers after an automated right click.
    */
   const contextMenu = async (text: string): Promise<string[]> => {
     await insist(async () => {

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 
-/** A line of the text editor as it is drawn: only those in view are. */
+/** A rendered line of the text editor. VS Code only renders visible lines. */
 export interface DrawnLine {
   /** Counted from 1, as in the margin. */
   readonly line: number

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { eventually } from './eventually.ts'
+import { eventually } from '../../../support/eventually.ts'
 import { insist } from './insist.ts'
 import { type DrawnLine, drawnLines, placeOf, underlinedTexts } from './screen.ts'
 

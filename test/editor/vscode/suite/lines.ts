@@ -1,4 +1,4 @@
-/** Lines of a suite among all that VS Code and its extensions print on the same console. */
+/** Recognizes a suite's result lines in the console output of VS Code and its extensions. */
 const MARK = /^ {2}[✔✖-] /
 
 export const passedLine = (title: string, duration: number): string => `  ✔ ${title} (${duration} ms)`

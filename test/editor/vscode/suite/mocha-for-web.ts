@@ -1,4 +1,4 @@
-// By its path: the name `mocha` is this file's own, in a bundle for the web.
+// Imported by path, because the web bundle resolves `mocha` to this file.
 import '../../../../node_modules/mocha/mocha.js'
 
 /** Mocha's build for browsers puts itself on the global object; a suite imports it by name, as in Node. */

@@ -1,4 +1,4 @@
-/** What VS Code's web workbench takes from its page, as far as it is used here (`IWorkbenchConstructionOptions`). */
+/** The subset of VS Code's `IWorkbenchConstructionOptions` that the tests use. */
 export interface WebWorkbench {
   readonly folderUri: UriParts
   readonly developmentOptions: { readonly extensions: readonly UriParts[]; readonly extensionTestsPath: UriParts }

@@ -1,6 +1,6 @@
 /**
- * code-server changes VS Code's web workbench in two places so that it always has a server: the page's own
- * host, and the user's settings on that host. Taken back, it is VS Code for the Web again.
+ * code-server patches VS Code's web workbench in two places to require a server: the remote authority and the location
+ * of user settings. Reverting both patches restores VS Code for the Web.
  */
 const changes: readonly (readonly [RegExp, string])[] = [
   [/,remoteAuthority:location\.host\}/, '}'],

@@ -3,14 +3,14 @@ import { describe, it } from 'vitest'
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
 import type { YamlStream } from '../../../../server/src/yaml/document.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
-import { snapshotOf } from '../../../snapshot.ts'
+import { textIn } from '../../../support/ranges.ts'
+import { snapshotOf } from '../../../support/snapshot.ts'
 import { cursorIn } from '../../editing/cursor.ts'
-import { textIn } from '../../ranges.ts'
 
 export interface Case {
   it: string
   text: string
-  /** Other files of the workspace; left out: the policy is looked at alone. */
+  /** Other files of the workspace. If omitted, the policy is analyzed alone. */
   files?: readonly string[]
   /** The text that the hover is about. */
   on: string

@@ -1,4 +1,4 @@
-/** A policy "db" of namespace shop; the lines of its spec are set in by two. */
+/** Builds the policy shop/db. The lines of `spec` are indented by two spaces. */
 export const policy = (spec: string, metadata = 'name: db, namespace: shop'): string =>
   `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { ${metadata} }\nspec:\n${spec
     .split('\n')

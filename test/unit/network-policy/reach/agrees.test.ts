@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, it } from 'vitest'
 import type { Connection, End, Reach, ReachSide, ReachWorkload, SourceText } from '../../../../server/src/index.ts'
 import { openWorkspace, reach } from '../../../../server/src/index.ts'
-import { runsOf, sampleOf } from '../../../amount.ts'
+import { runsOf, sampleOf } from '../../../support/amount.ts'
 import { effective } from '../../diff/random-requests.ts'
 import { allows, policiesOn, rulesOn, tellingAddresses, tellingPorts, verdictOn, withUnusedLabel } from './lookup.ts'
 import { POD_IPS, policies, workloads } from './random-manifests.ts'
@@ -12,7 +12,7 @@ import { OWN, scenarioSets, setsOf } from './sets.ts'
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'] as const
 
-/** Asks explain about everything that the matrix tells apart. */
+/** Asserts that `explain` agrees with the reachability matrix on every connection that the matrix distinguishes. */
 function assertAgrees(texts: SourceText[]): void {
   const found = reach(texts)
   const explain = openWorkspace(texts).explain

@@ -6,7 +6,7 @@ import { formatReach } from '../../../../server/src/output/connections/formats.t
 
 const examples = new URL('../../../../examples/network-policies/', import.meta.url)
 const picture = new URL('../../../../docs/images/reach.svg', import.meta.url)
-/** Draws it again. */
+/** UPDATE_PICTURES=1 regenerates the picture. */
 const update = process.env.UPDATE_PICTURES === '1'
 
 test('the picture in the documentation is what is drawn of the examples', () => {

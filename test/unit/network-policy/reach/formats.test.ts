@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 import { formatReach } from '../../../../server/src/output/connections/formats.ts'
 import { renderReachSvg } from '../../../../server/src/output/connections/svg/svg.ts'
-import { writeWorkload } from '../../../lsp/mall.ts'
+import { writeWorkload } from '../../../support/mall.ts'
 import { OWN, scenarioSets, setsOf } from './sets.ts'
 
 /** Names that the API server would reject, but that are still read. */

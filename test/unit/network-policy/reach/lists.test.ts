@@ -9,7 +9,7 @@ const pod = (namespace: string, name: string) =>
 const deployment = (namespace: string, name: string) =>
   `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: ${name}, namespace: ${namespace}}\nspec: {template: {metadata: {labels: {app: ${name}}}}}\n`
 
-/** Pods app=a of namespace s take connections from some pods only. */
+/** Builds a policy that allows ingress to the pods app=a in namespace s only from `peer`. */
 const from = (peer: string) => `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: p, namespace: s}

@@ -4,7 +4,7 @@ import { formatIp, parseIp } from '../../../../server/src/kubernetes/ip.ts'
 
 type Finding = ReachVerdict | undefined
 
-/** What the matrix says about a connection; undefined: an end is in none of the texts. */
+/** Looks up a connection in the matrix. Returns undefined if an endpoint is not in the files. */
 export function verdictOn(reach: Reach, { from, to }: Pick<Required<Connection>, 'from' | 'to'>): Finding {
   const [source, target] = [endAt(reach, from), endAt(reach, to)]
   if (source !== undefined && target !== undefined) return reach.verdicts[reach.matrix[source]?.[target] ?? -1]

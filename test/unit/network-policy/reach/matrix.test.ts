@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
-import { findOutsideData } from '../../../outside-data.ts'
+import { findOutsideData } from '../../../support/outside-data.ts'
 import { type CaseSet, type ConnectionCase, TABLE_OPTIONS } from '../connection-cases.ts'
 import { allows, policiesOn, rulesOn, verdictOn } from './lookup.ts'
 import { OWN, type ReadSet, read, scenarioSets, setsOf, withTexts } from './sets.ts'
@@ -21,7 +21,7 @@ function runs(set: ReadSet): void {
   })
 }
 
-/** Rules of allowed connections; of denied ones the policies of the sides that deny. */
+/** Returns the expected deciding rules of an allowed connection, or the isolating policies of a denied connection. */
 const deciding = ({ expect }: ConnectionCase): string[] =>
   (expect.byPolicies ?? []).flatMap(({ direction, policy, effect, rule }) => {
     if (effect === 'isolate') return [`${direction} ${policy}`]

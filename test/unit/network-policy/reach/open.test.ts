@@ -4,7 +4,7 @@ import { reach } from '../../../../server/src/index.ts'
 import { reachListNotes } from '../../../../server/src/output/connections/picture/notes.ts'
 import { buildReachPicture } from '../../../../server/src/output/connections/picture/picture.ts'
 import { formatVerdictReason } from '../../../../server/src/output/connections/words.ts'
-import { admin, cilium, podsWith } from '../../allow/manifests.ts'
+import { admin, cilium, podsWith } from '../../../support/allow-manifests.ts'
 
 const pod = (name: string): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}, namespace: shop, labels: {app: ${name}}}}`

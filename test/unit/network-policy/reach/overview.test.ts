@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 import { buildOverview } from '../../../../server/src/output/connections/overview/overview.ts'
-import { writeMall, writeWorkload } from '../../../lsp/mall.ts'
+import { writeMall, writeWorkload } from '../../../support/mall.ts'
 
 const CLOSED = { policyTypes: ['Ingress', 'Egress'] }
 

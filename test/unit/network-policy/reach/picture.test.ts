@@ -79,7 +79,7 @@ const DRAWINGS: Drawing[] = [
     texts: [
       pod('s', 'a'),
       ...['u', 'v', 'w'].map(name => pod('m', name)),
-      // These treat the pods of the namespace differently, so that they are no one group.
+      // These policies treat the namespace's pods differently, so that the pods are not grouped.
       ...['u', 'v', 'w'].map(name =>
         policy('m', name, `podSelector: { matchLabels: { app: ${name} } }, ingress: [{ ports: [{ port: 1 }] }]`),
       ),

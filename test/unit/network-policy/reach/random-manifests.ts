@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 
-/** Few names and labels, so that selectors and ports meet often. */
+/** Few names and labels, so that random selectors and ports often match. */
 const namespace = fc.constantFrom('a', 'b')
 const labels = fc.dictionary(fc.constantFrom('app', 'tier'), fc.constantFrom('web', 'db'), { maxKeys: 2 })
 /** These addresses are not outside the cluster: explain treats them as the pod. */

@@ -6,7 +6,7 @@ export interface ReadSet extends CaseSet {
   texts: SourceText[]
 }
 
-/** Restated from the tests of others, or written for this project. */
+/** Cases adapted from other projects' tests, or written for this project. */
 export const OWN = new URL('../../../cases/network-policy/reachability/', import.meta.url)
 export const SCENARIOS = new URL('../../../cases/network-policy/scenarios/', import.meta.url)
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { listConnections } from '../../../../server/src/features/query/reach.ts'
-import { snapshotOfTexts } from '../../../snapshot.ts'
+import { snapshotOfTexts } from '../../../support/snapshot.ts'
 
 it('The search for peers that no file shows can pause after each peer', () => {
   const text = `apiVersion: v1

@@ -6,7 +6,7 @@ import { listRequestExamples } from '../../../../server/src/features/editor/requ
 import { openWorkspace } from '../../../../server/src/features/workspace.ts'
 import { supportedObjects } from '../../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
-import { snapshotOf } from '../../../snapshot.ts'
+import { snapshotOf } from '../../../support/snapshot.ts'
 import { chosen } from '../../editing/completing.ts'
 import { cursorIn } from '../../editing/cursor.ts'
 

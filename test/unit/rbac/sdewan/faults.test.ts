@@ -4,7 +4,7 @@ import { test } from 'vitest'
 import { findJsonFaults } from '../../../../server/src/analyzers/rbac/sdewan/faults/find-faults.ts'
 import { applyEdits } from '../../../../server/src/yaml/edit.ts'
 import { parseDocument } from '../../../../server/src/yaml/parse-document.ts'
-import { runsOf } from '../../../amount.ts'
+import { runsOf } from '../../../support/amount.ts'
 
 /** The types of faults in a string, and the string after fixing all of them; undefined if that is not possible. */
 const CASES: [text: string, types: string, corrected?: string][] = [

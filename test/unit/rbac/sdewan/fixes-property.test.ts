@@ -9,7 +9,7 @@ import { createEditedText } from '../../../../server/src/features/fix/apply-fixe
 import type { Problem } from '../../../../server/src/index.ts'
 import { check } from '../../../../server/src/index.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
-import { runsOf } from '../../../amount.ts'
+import { runsOf } from '../../../support/amount.ts'
 
 const OWN = ['mwan3policies', 'mwan3rules']
 
@@ -81,7 +81,7 @@ const json = fc
   .array(fc.tuple(keys, list), { maxLength: 5 })
   .map(entries => `{${entries.map(([key, value]) => `${JSON.stringify(key)}: ${value}`).join(', ')}}`)
 
-/** What the webhook makes of a role; undefined: it skips the annotation. */
+/** Returns the webhook's interpretation of a role, or undefined if the webhook skips the annotation. */
 function reach(text: string): { resources: string[]; entries: ReadonlyMap<string, readonly string[]> } | undefined {
   const [document] = parseStream(text).documents
   const [object] = document ? objectsOfDocument('role.yaml', document) : []

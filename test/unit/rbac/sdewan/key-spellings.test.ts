@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { guardedRoleExample } from '../../../../server/src/analyzers/rbac/sdewan/examples.ts'
 import { createEditedText } from '../../../../server/src/features/fix/apply-fixes.ts'
 import { check, type Problem } from '../../../../server/src/index.ts'
-import { sampleOf } from '../../../amount.ts'
+import { sampleOf } from '../../../support/amount.ts'
 
 const GROUP = 'batch.sdewan.akraino.org'
 

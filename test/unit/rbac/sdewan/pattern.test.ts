@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { matchesBucketPattern } from '../../../../server/src/analyzers/rbac/sdewan/pattern.ts'
-import { runsOf } from '../../../amount.ts'
+import { runsOf } from '../../../support/amount.ts'
 
 const CASES: [pattern: string, text: string, fits: boolean][] = [
   ['mwan3rules', 'mwan3rules', true],
@@ -32,7 +32,7 @@ for (const [pattern, text, fits] of CASES) {
   })
 }
 
-/** The recursion of the webhook, which takes back every star. */
+/** The webhook's original recursive matcher, which backtracks at every "*". */
 const original = (pattern: readonly string[], text: readonly string[]): boolean => {
   const [rune, ...rest] = pattern
   if (rune === undefined) return text.length === 0

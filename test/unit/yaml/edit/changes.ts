@@ -18,7 +18,9 @@ const isMap = ({ value }: Place) => typeof value === 'object' && value !== null 
 const isList = ({ value }: Place) => Array.isArray(value)
 const isBelow = (path: Path, top: Path) => top.every((step, i) => path[i] === step)
 
-/** A change that has a place in the value; undefined where the value has none for the drawn kind of change. */
+/**
+ * Generates a random change that applies to `value`. Returns undefined if the chosen type of change applies nowhere.
+ */
 export function drawChange(draw: fc.GeneratorValue, value: Json): Change | undefined {
   const places = placesOf(value)
   const children = places.filter(({ path }) => path.length > 0)

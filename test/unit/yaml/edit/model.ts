@@ -3,8 +3,8 @@ import { applyEdits } from '../../../../server/src/yaml/edit.ts'
 import type { Path } from '../../../../server/src/yaml/path.ts'
 
 /**
- * What a plan means, without any text: all its places are looked up in the value first, and are then things of their own
- * that keep being what they are while the changes are made one after the other.
+ * A reference model that applies changes to values instead of text. All paths are resolved to slots first, and each
+ * slot keeps its identity while the changes are applied in order.
  */
 interface Slot {
   key: string

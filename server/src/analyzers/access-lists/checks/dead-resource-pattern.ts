@@ -50,13 +50,16 @@ export const deadResourcePatternCheck = defineListCheck({
   },
 })
 
-/** "namespaces/log/extra" is not repaired by "namespaces/log". */
+/**
+ * Checks whether a suggested replacement can exist in the list's groups. For example, "namespaces/log" is not a fix for
+ * "namespaces/log/extra".
+ */
 function canExist(list: ResourceList, item: string, version: Minor): boolean {
   const groups = servedGroupsOfList(list, version)
   return groups.length === 0 || groups.some(group => !findResourceFault(group, item, version))
 }
 
-/** Whether the fix only writes what is there already. */
+/** Checks whether the fix only corrects spaces or separators, and adds no wildcard. */
 const isSafe = ({ why, instead }: DeadPattern): boolean =>
   ['blank', 'several', 'slash'].includes(why) && !instead.some(word => word.includes('*'))
 

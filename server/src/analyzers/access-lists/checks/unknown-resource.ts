@@ -55,7 +55,7 @@ export const unknownResourceCheck = defineListCheck({
         case 'subresource': {
           const owner = fault.resource === '*' ? 'Resources have' : `"${fault.resource}" has`
           const data = { owner, subresource: fault.subresource, suggestion }
-          // Generated roles have such entries next to the resource itself, and no one needs what they do not grant.
+          // Generated roles often list nonexistent subresources next to the resource itself, which is harmless.
           const harmless = fault.subresource === 'status' ? 'hint' : 'information'
           const isBeside = fault.subresource === 'status' && list.resources.includes(fault.resource)
           const severity = (grants || isBeside) && !suggestion ? harmless : 'warning'
@@ -83,6 +83,8 @@ function correctSubresource({ groups }: ResourceList, suggestion: string, versio
   return faults.find(fault => fault?.fault === 'subresource')?.suggestion ?? suggestion
 }
 
-/** For "namespace/healthz" the plural has no such subresource either. */
+/**
+ * Checks whether the suggestion exists. For "namespace/healthz", the plural "namespaces/healthz" does not exist either.
+ */
 const isServed = ({ groups }: ResourceList, suggestion: string, version: Minor): boolean =>
   groups.some(group => !findResourceFault(group, suggestion, version))

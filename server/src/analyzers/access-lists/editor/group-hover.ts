@@ -40,7 +40,7 @@ function formatContents(group: string, version: Minor, { anyGroupSince }: ListFo
   return "Compared literally with the request's group, which has no version."
 }
 
-/** `resources` are those that the group was looked up for. */
+/** Builds the completion item for an API group. `resources` are the rule's resources that the group contains. */
 export function apiGroupSuggestion(
   value: string,
   version: Minor,
@@ -71,6 +71,6 @@ function formatMoved(group: string): string {
   return groups.size === 0 ? '' : ` Its resources are now in ${listAnd(names)}.`
 }
 
-/** For a sentence. */
+/** Formats an API group for use in a Markdown sentence. */
 export const apiGroupInMarkdown = (group: string): string =>
   group === '' ? 'the core group' : `group ${inlineCode(group)}`

@@ -48,7 +48,7 @@ function wellKnown({ what, since, removed, vendor }: WellKnownName): string {
 /** The users of Kubernetes and its controllers, then those of cloud providers and distributions. */
 export const userSuggestions = (): ValueSuggestion[] => suggestions([...wellKnownUsers, ...wellKnownServiceAccounts])
 
-/** The same for groups. */
+/** The groups of Kubernetes, then the groups of cloud providers and distributions. */
 export const userGroupSuggestions = (): ValueSuggestion[] => suggestions(wellKnownGroups)
 
 function suggestions(list: readonly WellKnownName[]): ValueSuggestion[] {

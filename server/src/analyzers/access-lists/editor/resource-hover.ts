@@ -13,7 +13,7 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ListForm } from '../access-lists.ts'
 import { apiGroupInMarkdown } from './group-hover.ts'
 
-/** What an item of `resources` matches in these groups. */
+/** Returns the hover for a `resources` entry, which describes what it matches in these API groups. */
 export function resourceHover(text: string, groups: readonly string[], form: ListForm, version: Minor): string {
   const [name = '', subresource] = text.split('/')
   const owners = formatGroups(groups)
@@ -125,7 +125,10 @@ function formatVirtual(group: string, name: string): string | undefined {
   )
 }
 
-/** Custom resources can have any name, but all resources of Kubernetes' own groups are known. */
+/**
+ * Describes a name that is not a known resource of the groups. It may be a virtual resource, a resource of another
+ * group, or a custom resource.
+ */
 function formatUnknown(text: string, name: string, groups: readonly string[], version: Minor): string {
   if (groups.some(hasPlaceholder)) return 'Its group is filled in by a template.'
   for (const group of groups) {

@@ -70,7 +70,10 @@ export const verbsOfRequestKind = (requests: RequestKind): string[] => [
   ...(requests === 'resource' ? [] : Object.keys(URL_VERBS)),
 ]
 
-/** `specialMeaning` is the meaning of other verbs, which only this kind of object supports. */
+/**
+ * Returns the hover for a verb. `specialMeaning` is the fallback text for verbs that no request has, such as RBAC's
+ * "bind".
+ */
 export function verbHover(verb: string, requests: RequestKind, specialMeaning?: string): string {
   const [ofResources, ofUrls] = wordsFor(verb, requests)
   return joinParagraphs(

@@ -6,7 +6,7 @@ import { AGGREGATED_GROUPS } from '../evaluate/evaluate.ts'
 import { listBoxValues, type MatchBox, type Part, type RequestKind } from './boxes.ts'
 import type { RequestSpace, SearchState } from './distinct-requests.ts'
 
-/** Every request that kube-apiserver can make of an HTTP method and a URL. */
+/** Creates the search space of all requests that kube-apiserver can derive from an HTTP method and a URL. */
 export const createFullRequestSpace = (kind: RequestKind): RequestSpace => ({
   start: {
     ...{ user: undefined, groups: [], verb: '', resourceRequest: kind === 'resource', path: '' },
@@ -36,13 +36,16 @@ const VERBS = ['get', 'list', 'create', 'update', 'patch', 'delete', 'watch', 'd
 /** The verb of a non-resource request is its HTTP method. */
 const METHODS = ['get', 'post', 'put', 'patch', 'delete', 'head', 'options']
 
-/** Any other word after the name of a Namespace is a resource in it. */
+/** In /namespaces/NAME/SEGMENT, any other segment is a namespaced resource, not a subresource of the Namespace. */
 const NAMESPACE_SUBRESOURCES = ['', 'status', 'finalize']
 
 export const isNamespaceRequest = ({ apiGroup, resource }: RequestAttributes): boolean =>
   apiGroup === '' && resource === 'namespaces'
 
-/** NewRequestInfo of k8s.io/apiserver pkg/endpoints/request: without a name, get is list and delete is deletecollection. */
+/**
+ * Checks whether some URL produces these request attributes. Mirrors NewRequestInfo (k8s.io/apiserver
+ * pkg/endpoints/request): without a name, get becomes list and delete becomes deletecollection.
+ */
 function hasUrl(request: RequestAttributes): boolean {
   const { verb, subresource, namespace, name } = request
   // A list gets its name from a field selector.
@@ -57,7 +60,10 @@ function hasUrl(request: RequestAttributes): boolean {
   return name === '' ? verb !== 'get' && verb !== 'delete' : verb !== 'create' && verb !== 'deletecollection'
 }
 
-/** The request with each of the `preferred` values of a part, and then with one value of each class. */
+/**
+ * Yields copies of the current request with `part` set: first to each `preferred` value, then to one value of each
+ * equivalence class.
+ */
 export function* generateRequestChoices(part: Part, state: SearchState, preferred: readonly string[] = []) {
   const { request } = state
   if (part === 'groups') return yield* withGroups(state)
@@ -65,16 +71,24 @@ export function* generateRequestChoices(part: Part, state: SearchState, preferre
     part === 'user' ? { ...request, user: value, groups: impliedGroups(value) } : { ...request, [part]: value }
   const first = new Set(preferred)
   for (const value of first) yield choose(value)
-  for (const value of new Set(valuesOf(part, state.alive.flat(), request))) if (!first.has(value)) yield choose(value)
-  // Authentication failed.
+  for (const value of new Set(listCandidateValues(part, state.alive.flat(), request)))
+    if (!first.has(value)) yield choose(value)
+  // The request without a user represents failed authentication.
   if (part === 'user') yield request
 }
 
-/** The values that the boxes list, those for which other events are logged, and one that represents all others. */
-function valuesOf(part: Exclude<Part, 'groups'>, boxes: readonly MatchBox[], request: RequestAttributes): string[] {
+/**
+ * Returns the values to try for a request attribute: values that the rules list, values that produce different events
+ * (such as exec), and an unlisted value that represents all others.
+ */
+function listCandidateValues(
+  part: Exclude<Part, 'groups'>,
+  boxes: readonly MatchBox[],
+  request: RequestAttributes,
+): string[] {
   const listed = listBoxValues(boxes, part)
   const taken = new Set(listed)
-  const unlistedLike = (example: string) => unlisted(example, taken)
+  const unlistedLike = (example: string) => makeUnlistedValue(example, taken)
   switch (part) {
     case 'user':
       return [unlistedLike('alice'), ...usersWithGroups(boxes).map(unlistedLike), ...listed, ANONYMOUS]
@@ -99,27 +113,29 @@ function valuesOf(part: Exclude<Part, 'groups'>, boxes: readonly MatchBox[], req
   }
 }
 
-/** A value like the example that no rule lists, even if a rule lists the example. */
-function unlisted(example: string, taken: ReadonlySet<string>): string {
+/** Returns `example`, with a numeric suffix if that is needed to avoid the `taken` values. */
+function makeUnlistedValue(example: string, taken: ReadonlySet<string>): string {
   let value = example
   for (let number = 2; taken.has(value); number++) value = `${example}${number}`
   return value
 }
 
-/** Paths that a pattern matches. The last one represents those below a prefix that no rule lists. */
+/**
+ * Returns sample paths that match a URL pattern. For a wildcard, the last path represents all paths that no rule lists.
+ */
 export function samplePathsOfPattern(url: string, taken: ReadonlySet<string> = new Set()): string[] {
   const prefix = urlPatternPrefix(url)
   if (prefix === undefined) return [url]
   const known = prefix.endsWith('/') ? [`${prefix}status`, prefix] : [prefix, `${prefix}/status`]
-  return [...known, `${prefix}x`, unlisted(`${prefix}~`, taken)]
+  return [...known, `${prefix}x`, makeUnlistedValue(`${prefix}~`, taken)]
 }
 
-/** One user of each kind that is in groups because of its name. */
+/** Returns sample users whose names imply groups: service accounts, a node and a bootstrap token. */
 function usersWithGroups(boxes: readonly MatchBox[]): string[] {
   const namespaces = listBoxValues(boxes, 'groups').flatMap(
     group => /^system:serviceaccounts:(.+)$/.exec(group)?.[1] ?? [],
   )
-  const accounts = [...namespaces, unlisted('shop', new Set(namespaces))]
+  const accounts = [...namespaces, makeUnlistedValue('shop', new Set(namespaces))]
   return [
     ...accounts.map(name => `system:serviceaccount:${name}:default`),
     'system:node:node-1',
@@ -128,8 +144,9 @@ function usersWithGroups(boxes: readonly MatchBox[]): string[] {
 }
 
 /**
- * The user with further groups. One for the deciding rule of each policy is enough: without the others, no earlier rule
- * starts to match. Service accounts and nodes have no further groups, unless a rule names them.
+ * Yields the request, then variants whose user has extra groups. One extra group per policy is enough: the deciding
+ * rule needs only one, and removing the others cannot make an earlier rule match. Service accounts and nodes get extra
+ * groups only if a rule lists them as users.
  */
 function* withGroups({ request, alive, wanted }: SearchState): Generator<RequestAttributes> {
   yield request
@@ -137,7 +154,7 @@ function* withGroups({ request, alive, wanted }: SearchState): Generator<Request
   if (!isPerson && !alive.flat().some(({ user }) => user)) return
   const groupsIn = (boxes: readonly MatchBox[]) => {
     const withUser = boxes.filter(({ user }) => user)
-    // A group that follows from a name only gets other users if a rule names both.
+    // An implied group, such as system:nodes, is added to other users only if a rule lists both the user and the group.
     const groups = [
       ...listBoxValues(boxes, 'groups').filter(group => !isImpliedGroup(group)),
       ...listBoxValues(withUser, 'groups'),

@@ -7,32 +7,38 @@ import type { AuditRule, GroupResources } from '../model.ts'
 
 export type RequestKind = 'resource' | 'url'
 
-/** The parts of a request that rules compare. */
+/** The name of a request attribute that rules can match on. */
 export type Part = Exclude<keyof RequestAttributes, 'resourceRequest' | 'apiVersion'>
 
 /** The values that match, for each part. A part without a set matches every value. */
 type Conditions = { readonly [P in Part]?: ReadonlySet<string> | undefined }
 
-/** One way in which a rule matches: one of its entries, with one of its patterns. Its parts are independent. */
+/**
+ * One alternative of a flattened rule: a single `resources` entry with a single pattern. It is a "box" because it
+ * matches the Cartesian product of its value sets, so each attribute can be tested independently.
+ */
 export interface MatchBox extends Conditions {
   rule: AuditRule
 }
 
-/** The boxes that can match requests of one kind, in the order of the rules. */
+/** Flattens the rules, in order, into the boxes that can match resource requests or non-resource requests. */
 export const buildMatchBoxes = (rules: readonly AuditRule[], kind: RequestKind, version: Minor): MatchBox[] =>
   rules.flatMap((rule): MatchBox[] => {
     if (kind === 'url' ? isResourceRule(rule) : isUrlRule(rule)) return []
     const box = { rule, user: setOf(rule.users), groups: setOf(rule.userGroups), verb: setOf(rule.verbs) }
     if (kind === 'url') return [{ ...box, path: setOf(rule.nonResourceURLs) }]
     const namespace = setOf(rule.namespaces)
-    const targetBoxes = rule.resources.length === 0 ? [{}] : rule.resources.flatMap(entry => targetsOf(entry, version))
+    const targetBoxes =
+      rule.resources.length === 0 ? [{}] : rule.resources.flatMap(entry => buildEntryConditions(entry, version))
     return targetBoxes.map(targetBox => Object.assign({ namespace }, box, targetBox))
   })
 
 const setOf = (values: readonly string[]) => (values.length === 0 ? undefined : new Set(values))
 
-/** An entry without resources ignores its resourceNames. */
-function targetsOf({ group, resources, resourceNames }: GroupResources, version: Minor): Conditions[] {
+/**
+ * Converts a `resources` entry into conditions for each pattern. An entry without resources ignores its resourceNames.
+ */
+function buildEntryConditions({ group, resources, resourceNames }: GroupResources, version: Minor): Conditions[] {
   const apiGroup = group === '*' && version >= ANY_GROUP_SINCE ? undefined : new Set([group])
   if (resources.length === 0) return [{ apiGroup }]
   const name = setOf(resourceNames)
@@ -54,6 +60,6 @@ export function boxMatchesPart(box: MatchBox, part: Part, request: RequestAttrib
   return value !== undefined && values.has(value)
 }
 
-/** The values that the boxes name for a part. The boxes of a rule share their sets. */
+/** Returns the values that the boxes list for an attribute. A set that several boxes share is read only once. */
 export const listBoxValues = (boxes: readonly MatchBox[], part: Part): string[] =>
   [...new Set(boxes.map(box => box[part]))].flatMap(values => [...(values ?? [])])

@@ -25,8 +25,8 @@ export type Policies = readonly [before: AuditPolicy, after: AuditPolicy]
 const KINDS = ['resource', 'url'] as const
 
 /**
- * One request for each pair of rules that record requests differently. [] proves that every request is recorded in the
- * same way. undefined if the policies are too different to decide.
+ * Compares two policies, and returns one example request for each pair of deciding rules that log differently. An empty
+ * result proves that the policies are equivalent. Returns undefined if the search reaches its limit.
  */
 export function findOutcomeChanges(
   before: AuditPolicy,
@@ -50,7 +50,10 @@ export function findOutcomeChanges(
   return isComplete ? [...changes.values()] : undefined
 }
 
-/** The same changes for people: lost events first, and with an operation that matters or a common request if there is one. */
+/**
+ * Prepares changes for display. Replaces each example with a well-known operation or a common request where possible,
+ * and sorts changes that lose events first.
+ */
 export function withTypicalExamples(
   changes: readonly OutcomeChange[],
   policies: Policies,
@@ -82,8 +85,8 @@ export function withTypicalExamples(
 }
 
 /**
- * All rules except those that both policies have in the same order. If such rules decide a request in both policies,
- * they are the same rule, so only the others have to be searched.
+ * Returns the rules that are not in a common subsequence of the two policies. Only these need to be searched: if
+ * unchanged rules decide a request in both policies, they are the same rule.
  */
 function changedRules([before, after]: Policies): ReadonlySet<AuditRule | undefined> {
   const textsOf = (policy: AuditPolicy) =>
@@ -123,7 +126,7 @@ export const pairOf = ({ before, after }: OutcomeChange): string => `${before.ru
 const lossOf = ({ before, after }: OutcomeChange): number =>
   after.events?.length === 0 ? 2 : Math.sign(LEVELS.indexOf(before.level) - LEVELS.indexOf(after.level))
 
-/** What the levels of a change do not show. */
+/** Describes a difference that the levels do not show: omitted stages or managed fields. */
 export function describeOutcomeDetail({ before, after }: OutcomeChange): string | undefined {
   if (after.level !== 'None' && after.events?.length === 0) return 'no event, because all stages are omitted'
   if (before.level !== after.level) return undefined
@@ -134,7 +137,7 @@ export function describeOutcomeDetail({ before, after }: OutcomeChange): string 
   return stages.join(' and ') || `${after.omitManagedFields ? 'no ' : ''}managed fields`
 }
 
-/** Only the bodies of objects have managed fields to omit. */
+/** Checks whether both outcomes log the same events. omitManagedFields only matters if an object's body is logged. */
 function isSameRecord({ before: a, after: b, request }: OutcomeChange): boolean {
   const [events = [], others = []] = [a.events, b.events]
   if (events.length === 0 && others.length === 0) return true

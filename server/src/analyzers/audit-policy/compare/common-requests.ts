@@ -1,4 +1,4 @@
-/** Which requests are good examples: those that clients send, the best known first. */
+/** Creates the search space for examples: only requests that real clients send, with familiar values first. */
 import { ANONYMOUS } from '../../../kubernetes/identities.ts'
 import { findResourceInGroup, isBuiltInGroup, isServedAt, resourcesInGroup } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
@@ -22,8 +22,12 @@ export function createCommonRequestSpace(
   return {
     ...fullSpace,
     choices: (part, state) =>
-      generateRequestChoices(part, state, [...ownValues(part, state), ...common(part, state, version, clusterNames)]),
-    contains: (part, request) => fullSpace.contains(part, request) && isPlain(part, request) && isSent(part, request),
+      generateRequestChoices(part, state, [
+        ...ownValues(part, state),
+        ...listCommonValues(part, state, version, clusterNames),
+      ]),
+    contains: (part, request) =>
+      fullSpace.contains(part, request) && isPlain(part, request) && isRealisticRequest(part, request),
     keyOf: request => {
       const { apiGroup, resource, subresource, verb, namespace } = request
       return [
@@ -38,14 +42,18 @@ export function createCommonRequestSpace(
   }
 }
 
-/** A rule's own values come first, in its order. */
+/**
+ * Returns the values that the wanted rules list for an attribute, in source order. Empty if any of the rules matches
+ * all values.
+ */
 function ownValues(part: Part, { wanted }: SearchState): string[] {
   if (wanted.some(box => box[part] === undefined)) return []
   const listed = listBoxValues(wanted, part)
   return part === 'path' ? listed.flatMap(url => (/^\/?\*+$/.test(url) ? [] : samplePathsOfPattern(url))) : listed
 }
 
-function common(
+/** Returns familiar values for an attribute that fit the attributes chosen so far, best example first. */
+function listCommonValues(
   part: Part,
   { request, alive }: SearchState,
   version: Minor,
@@ -82,7 +90,7 @@ function common(
   }
 }
 
-/** People first, as readers of an example expect, then the users of the cluster itself. */
+/** Human users come first because they make the most natural examples. */
 const USERS = ['alice', 'bob', 'system:serviceaccount:shop:web', 'system:node:node-1', ANONYMOUS]
 const GROUPS = ['', 'apps', 'batch', 'rbac.authorization.k8s.io', 'coordination.k8s.io', 'example.com']
 const RESOURCES = ['pods', 'configmaps', 'services', 'secrets', 'nodes', 'deployments', 'jobs', 'roles', 'ingresses']
@@ -96,14 +104,17 @@ const NAMES: ReadonlyMap<string, string> = new Map([
   ['widgets', 'gear'],
 ])
 
-/** Rules can list values that no request has: a star that was meant as a wildcard. */
+/**
+ * Checks that the attribute is set and has no "*". Rules sometimes list "*" as a mistaken wildcard, but no real request
+ * has that value.
+ */
 const isPlain = (part: Part, request: RequestAttributes): boolean =>
   part === 'groups' ? request.groups.every(isPlainValue) : isPlainValue(request[part])
 
 const isPlainValue = (value: string | undefined): boolean => value !== undefined && !value.includes('*')
 
 /** Whether clients send such a request. Unknown custom resources are assumed to be namespaced, with all verbs. */
-function isSent(part: Part, request: RequestAttributes): boolean {
+function isRealisticRequest(part: Part, request: RequestAttributes): boolean {
   const { apiGroup, resource, subresource, verb, namespace, name } = request
   if (!request.resourceRequest) return true
   const known = findResourceInGroup(apiGroup, resource)
@@ -117,7 +128,7 @@ function isSent(part: Part, request: RequestAttributes): boolean {
     case 'verb':
       return requestTarget?.verbs?.includes(verb) ?? verb !== ''
     case 'namespace':
-      // A Namespace is in the namespace of its name.
+      // In a request for a single Namespace object, the namespace equals the object's name.
       if (isNamespaceRequest(request)) return (namespace === '') === (isList || isNameless)
       return known?.namespaced === false ? namespace === '' : namespace !== '' || isList
     case 'name':

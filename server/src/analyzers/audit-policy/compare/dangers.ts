@@ -1,6 +1,6 @@
 /**
- * The dangerous changes of an audit policy. Requests are compared, and not the findings of `audit/blind-spot` and
- * `audit/credentials-logged`, because a rule that already has a finding can be widened.
+ * Finds dangerous changes to an audit policy. It compares requests instead of the findings of `audit/blind-spot` and
+ * `audit/credentials-logged`, because widening a rule that already has a finding adds no new finding.
  */
 
 import { distinctBy } from '../../../base/distinct-by.ts'
@@ -17,7 +17,7 @@ import { changeOf, type OutcomeChange, type Policies, pairOf } from './changes.t
 import { visitActionRequests } from './examples.ts'
 
 export interface RatedChange extends OutcomeChange {
-  /** Follows the word "can". */
+  /** A verb phrase that messages print after "can". */
   danger?: string
 }
 
@@ -41,7 +41,7 @@ export function markAuditDangers(
 const isNoLongerLogged = ({ before, after }: OutcomeChange): boolean =>
   Boolean(before.events?.length) && !after.events?.length
 
-/** The requests of `audit/blind-spot` that had an event and now have none. */
+/** Finds the requests that `audit/blind-spot` checks and that are no longer logged. */
 function findNewBlindSpots(changes: readonly OutcomeChange[], policies: Policies, version: Minor): RatedChange[] {
   const droppingRules = new Set(changes.filter(isNoLongerLogged).flatMap(({ rules: [, rule] }) => rule ?? []))
   const scopes = findNamedScopes([...droppingRules].flatMap(splitByName))
@@ -56,7 +56,10 @@ function findNewBlindSpots(changes: readonly OutcomeChange[], policies: Policies
     .map(change => ({ ...change, danger: UNLOGGED_DANGER }))
 }
 
-/** One copy of the rule for each name that it lists. A scope has only one name of each list, but any name can be the new one. */
+/**
+ * Returns a copy of the rule for each user, group and namespace that it lists. `findNamedScopes` samples only one name
+ * per list, but the change may have added any of the names.
+ */
 const splitByName = (rule: AuditRule): AuditRule[] =>
   (['users', 'userGroups', 'namespaces'] as const).flatMap(list =>
     rule[list].map(name => ({ ...rule, [list]: [name] })),

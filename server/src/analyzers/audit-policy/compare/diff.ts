@@ -1,4 +1,7 @@
-/** What two versions of one audit policy log differently. A version without the policy logs nothing. */
+/**
+ * Finds the requests that two versions of an audit policy log differently. A missing policy is treated as logging
+ * nothing.
+ */
 import type { AuditChange } from '../../../api/diff.ts'
 import type { AuditOutcome } from '../../../api/explanation.ts'
 import { mapVersions, type Suspect, VERSIONS } from '../../../objects/changes.ts'
@@ -30,7 +33,8 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
       : readAuditPolicy({ ...object.root, entries: [] }, NO_FILE),
   )
   if (!before || !after) return template || gap(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
-  // No rule matches only failed logins, so these cannot be left out.
+  // Excepted requests are masked by prepending rules with level None. Failed logins cannot be masked, because no rule
+  // can match only them.
   const excepted = except.flatMap(request =>
     'verb' in request && request.user !== null ? buildExactAuditRule(request, 'None') : [],
   )

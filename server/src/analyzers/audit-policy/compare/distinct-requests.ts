@@ -1,20 +1,20 @@
 /**
- * The one method for "which requests reach this rule". The parts of a request are chosen one after the other, and each
- * choice removes the boxes that no longer match. Choices that leave the same boxes are followed once, and a box that
- * certainly matches replaces all later ones, so there are few classes. The result is exact. Comparisons, examples and the
- * safety of fixes all use it; only `cover/` is separate, because it runs after each key press.
+ * An exact depth-first search for the requests that reach a rule. It assigns one request attribute ("part") at a time,
+ * and drops the flattened rules ("boxes") that no longer match. Two kinds of pruning keep it small: choices that leave
+ * the same boxes are explored once, and a box that is certain to match shadows all later boxes. Diffs, examples and the
+ * safety checks of fixes use this search. `cover/` has a cheaper check, which runs on every keystroke.
  */
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import type { AuditRule } from '../model.ts'
 import { boxMatchesPart, type MatchBox, type Part } from './boxes.ts'
 
-/** A request of which the first parts are chosen. */
+/** A node of the search: a request whose attributes are partly assigned. */
 export interface SearchState {
   request: RequestAttributes
   /** The boxes that can still match, for each policy. */
   alive: readonly (readonly MatchBox[])[]
-  /** Those of them that are searched for. */
+  /** The boxes in `alive` whose rules the visitor wants. */
   wanted: readonly MatchBox[]
 }
 
@@ -22,11 +22,14 @@ export interface SearchState {
 export interface RequestSpace {
   start: RequestAttributes
   parts: readonly Part[]
-  /** The request with each value of a part that the boxes can distinguish, the best example first. */
+  /** Yields a copy of the request for each value of `part` that the boxes can distinguish, best example first. */
   choices(part: Part, state: SearchState): Iterable<RequestAttributes>
   /** Whether the request, with this part chosen last, is in the space. */
   contains(part: Part, request: RequestAttributes): boolean
-  /** Requests with different keys stay apart even in the same boxes: their later parts or their events can differ. */
+  /**
+   * Returns a deduplication key. Requests with different keys are explored separately even if they match the same
+   * boxes, because their remaining attributes or their events can differ.
+   */
   keyOf(request: RequestAttributes): string
 }
 
@@ -37,12 +40,12 @@ export interface RequestVisitor {
   visit(request: RequestAttributes, rules: readonly (AuditRule | undefined)[]): void
 }
 
-/** Choosing a value takes about as long as comparing it with this number of boxes. */
-const CHOICE = 15
+/** The approximate cost of choosing a value, measured in box comparisons. */
+const CHOICE_COST = 15
 
 /**
- * Visits the first request of each class that the policies distinguish, if a wanted rule decides it in one of them.
- * Returns false if there are too many classes to visit all of them.
+ * Visits one request of each equivalence class that a wanted rule decides in at least one policy. Returns false if the
+ * search reaches its limit before visiting all classes.
  */
 export function visitDistinctRequests(
   policies: readonly (readonly MatchBox[])[],
@@ -66,7 +69,7 @@ export function visitDistinctRequests(
     for (const next of space.choices(part, { request, alive, wanted })) {
       if (comparisons > INPUT_LIMITS.auditComparisons) return false
       const isOfInterest = wanted.some(box => boxMatchesPart(box, part, next) && isWantedBox(box))
-      comparisons += CHOICE + (isOfInterest ? alive.reduce((sum, { length }) => sum + length, 0) : wanted.length)
+      comparisons += CHOICE_COST + (isOfInterest ? alive.reduce((sum, { length }) => sum + length, 0) : wanted.length)
       if (!isOfInterest || !space.contains(part, next)) continue
       const left = alive.map(boxes => remainingBoxes(boxes, part, later, next))
       // The possible groups depend on the user.
@@ -82,7 +85,10 @@ export function visitDistinctRequests(
   return search(0, space.start, policies)
 }
 
-/** The boxes that match the part, up to the first one that matches whatever the later parts are. */
+/**
+ * Returns the boxes that match `part`. Stops after the first box without conditions on the `later` parts, because it
+ * shadows the rest.
+ */
 function remainingBoxes(boxes: readonly MatchBox[], part: Part, later: readonly Part[], request: RequestAttributes) {
   const left: MatchBox[] = []
   for (const box of boxes) {

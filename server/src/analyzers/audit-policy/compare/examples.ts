@@ -10,16 +10,16 @@ import { createCommonRequestSpace } from './common-requests.ts'
 import { type RequestSpace, type RequestVisitor, visitDistinctRequests } from './distinct-requests.ts'
 import type { OwnNames } from './own-names.ts'
 
-/** One request for each rule that certainly decides one. */
+/** Example requests, keyed by the rule that decides them. */
 interface Examples {
   requests: Map<AuditRule, RequestAttributes>
-  /** False if the search stopped at its limit, so that more rules can have one. */
+  /** False if the search stopped at its limit, so examples may be missing. */
   isComplete: boolean
 }
 
 /**
- * The most common request for which rule `ruleIndex` (0-based) decides. There is none if the rule never applies, only
- * applies to requests that no client sends, or depends on a template.
+ * Finds a typical request that rule `ruleIndex` (0-based) decides. Returns no request if the rule never applies,
+ * applies only to requests that no client sends, or depends on a template.
  */
 export function findRuleExample(
   policy: AuditPolicy,
@@ -57,20 +57,26 @@ type Action = Pick<RequestAttributes, (typeof ACTION)[number]>
 
 const ACTION = ['apiGroup', 'resource', 'subresource', 'verb'] as const
 
-/** Requests of authenticated users for one action. The rules that are not `asked` can still match them first. */
+/**
+ * Finds, for each `asked` rule, an authenticated request for the action that the rule decides. Earlier rules take
+ * precedence even if they are not in `asked`.
+ */
 export function findActionExamples(
   policy: AuditPolicy,
   action: Action,
   version: Minor,
   asked: ReadonlySet<AuditRule>,
 ): Examples {
-  const rules = policy.incomplete ? [] : policy.rules.filter(rule => mayMatchTarget(rule, action, version))
+  const rules = policy.incomplete ? [] : policy.rules.filter(rule => mayMatchResource(rule, action, version))
   const last = rules.findLastIndex(rule => asked.has(rule))
   const space = createActionSpace(action, version)
   return findExamples(buildActionBoxes(rules.slice(0, last + 1), space, version), space, asked)
 }
 
-/** Visits the requests of authenticated users for one action that the lists of rules distinguish. False if there are too many. */
+/**
+ * Runs `visitDistinctRequests` on the authenticated requests for one action. Returns false if the search reaches its
+ * limit.
+ */
 export function visitActionRequests(
   ruleLists: readonly (readonly AuditRule[])[],
   action: Action,
@@ -95,8 +101,11 @@ function createActionSpace(action: Action, version: Minor): RequestSpace {
 const buildActionBoxes = (rules: readonly AuditRule[], { start }: RequestSpace, version: Minor): MatchBox[] =>
   buildMatchBoxes(rules, 'resource', version).filter(box => ACTION.every(part => boxMatchesPart(box, part, start)))
 
-/** This runs after each key press, and most rules are about other resources. They need no boxes. */
-function mayMatchTarget(rule: AuditRule, { apiGroup, resource, subresource }: Action, version: Minor): boolean {
+/**
+ * Checks whether the rule may match the action's resource. This prefilter avoids building boxes for unrelated rules on
+ * every keystroke.
+ */
+function mayMatchResource(rule: AuditRule, { apiGroup, resource, subresource }: Action, version: Minor): boolean {
   if (rule.resources.length === 0) return !isUrlRule(rule)
   const mayMatch = (pattern: string) => resourcePatternMatches(pattern, resource, subresource)
   return rule.resources.some(

@@ -2,7 +2,7 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
-/** Names from the user's files. Examples try them before invented ones, where a rule leaves the choice. */
+/** Names from the user's files. Examples prefer them to invented names if a rule matches any name. */
 export interface OwnNames {
   users: readonly string[]
   namespaces: readonly string[]
@@ -10,7 +10,7 @@ export interface OwnNames {
 
 export const NO_NAMES: OwnNames = { users: [], namespaces: [] }
 
-/** Without those of Kubernetes itself, because users rarely ask about them. */
+/** Collects names for examples. Skips `system:` users and `kube-` namespaces, which are rarely of interest. */
 export function collectUsersAndNamespaces({ access, workloads, namespaces }: ManifestCluster): OwnNames {
   const users = access.flatMap(accessObject => ('users' in accessObject ? accessObject.users : []))
   const places = [...[...workloads, ...access].map(({ namespace }) => namespace), ...namespaces.keys()]

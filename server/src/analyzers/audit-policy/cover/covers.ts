@@ -37,20 +37,18 @@ function verbsCover(a: AuditRule, verbs: Verbs): boolean {
   return verbs !== 'any' && textsCover(a.verbs, verbs)
 }
 
-/** For the resource requests of `b`. */
+/** Checks whether `a` covers the namespaces and resources of `b`. */
 function coversResources(a: AuditRule, b: AuditRule, version: Minor): boolean {
   return !isUrlRule(a) && textsCover(a.namespaces, b.namespaces) && resourcesCover(a.resources, b.resources, version)
 }
 
-/** For the non-resource requests of `b`. */
+/** Checks whether `a` covers the non-resource URLs of `b`. */
 function coversUrls(a: AuditRule, b: AuditRule): boolean {
   if (isResourceRule(a)) return false
   return !isUrlRule(a) || urlsCover(a.nonResourceURLs, isUrlRule(b) ? b.nonResourceURLs : ['*'])
 }
 
-/**
- * For lists of which a request must have one string: whether `a` contains all of `b`. An empty list sets no condition.
- */
+/** Checks whether list `a` matches every string that list `b` matches. An empty list matches everything. */
 function textsCover(a: readonly string[], b: readonly string[]): boolean {
   if (a.length === 0) return true
   if (b.length === 0) return false
@@ -61,7 +59,10 @@ function textsCover(a: readonly string[], b: readonly string[]): boolean {
 /** Whether each path that an entry of `b` matches is matched by one of `a`. */
 const urlsCover = (a: readonly string[], b: readonly string[]): boolean => b.every(createUrlCoverageTest(a))
 
-/** The same for one entry after the other, in time that does not grow with `a`. */
+/**
+ * Returns a predicate that checks whether the URL patterns in `a` cover a given pattern. It indexes `a` once instead of
+ * scanning it on each call.
+ */
 export function createUrlCoverageTest(a: readonly string[]): (url: string) => boolean {
   const paths = new Set(a)
   const prefixes = new Set(a.flatMap(url => urlPatternPrefix(url) ?? []))

@@ -5,9 +5,9 @@ import { auditRuleCovers } from './covers.ts'
 import { buildRareRequest } from './uncovered-request.ts'
 
 /**
- * For each rule that no request reaches because one earlier rule matches all of them: the first such rule. Keys and
- * values are rule indices. Empty for a policy to which a template may add rules. This runs after each key press,
- * so it only compares pairs of rules; `compare/` has the exact method.
+ * Maps the index of each shadowed rule to the index of the first earlier rule that matches all of its requests. Empty
+ * if a template may add rules. This runs on every keystroke, so it only compares pairs of rules; `compare/` has the
+ * exact search.
  */
 export function mapFirstCoveringRules(policy: AuditPolicy, version: Minor): Map<number, number> {
   const covering = new Map<number, number>()
@@ -19,8 +19,8 @@ export function mapFirstCoveringRules(policy: AuditPolicy, version: Minor): Map<
 }
 
 /**
- * The same for one rule. A rule that covers another matches each of its requests, so only the rules that match an
- * unusual one of them are compared: very few, even of 2,000 rules.
+ * Returns the index of the first earlier rule that shadows `rule`. As a prefilter, a candidate must match one unusual
+ * request of `rule`, which leaves very few candidates even among 2,000 rules.
  */
 export function findFirstCoveringRule(policy: AuditPolicy, rule: AuditRule, version: Minor): number | undefined {
   const request = policy.incomplete ? undefined : buildRareRequest(rule, version)

@@ -25,7 +25,10 @@ interface CoveredPattern {
 
 const EVERYTHING: ResourceCoverage = { form: 'everything' }
 
-/** Names without resources are ignored. A pattern that a template fills in has the reach `unknown`. */
+/**
+ * Flattens an entry into its patterns, with `unknown` as the coverage of a templated pattern. An entry without
+ * resources ignores its resourceNames.
+ */
 function coveredPatterns(entry: GroupResources, unknown: ResourceCoverage[]): CoveredPattern[] {
   const { group, resources, resourceNames } = entry
   if (resources.length === 0) return [{ group, reach: EVERYTHING, names: [] }]
@@ -38,7 +41,10 @@ function coveredPatterns(entry: GroupResources, unknown: ResourceCoverage[]): Co
   )
 }
 
-/** The names of each entry, by group and reach. An empty set matches any name. The patterns of an entry share one set. */
+/**
+ * The resourceNames of each entry, indexed by `coverageKey`. An empty set matches any name. The patterns of an entry
+ * share one set.
+ */
 type CoveredNames = ReadonlyMap<string, readonly { names: ReadonlySet<string> }[]>
 
 function coveredNames(entries: readonly GroupResources[]): CoveredNames {
@@ -56,7 +62,7 @@ const coverageKey = (group: string, reach: ResourceCoverage): string => {
   return [reach.form, group, resource, subresource].join('\n')
 }
 
-/** Every way in which an entry may cover this reach as a whole. */
+/** Returns the index keys of all patterns that fully cover `reach` in this API group. */
 function keysFor(reach: ResourceCoverage, group: string, anyGroup: boolean): string[] {
   const ways: ResourceCoverage[] = [EVERYTHING, reach]
   if (reach.form === 'exact') {
@@ -87,7 +93,8 @@ type ResourceCoverage =
   | { form: 'resource'; resource: string }
 
 /**
- * The part of ruleMatchesResource (checker.go) that compares strings, for resources as URLs have them: without a slash.
+ * Parses a resource pattern. Mirrors the string comparisons in ruleMatchesResource (checker.go), assuming that a
+ * request's resource and subresource contain no slash.
  */
 export function parseResourceCoverage(pattern: string): ResourceCoverage[] {
   if (pattern === '*') return [{ form: 'everything' }]

@@ -34,7 +34,9 @@ export function buildRareRequest(rule: AuditRule, version: Minor): RequestAttrib
   }
 }
 
-/** A rule without verbs is covered only by rules that also match the rarest verb. */
+/**
+ * Picks a verb that the rule matches. If the rule lists no verbs, picks a verb that other rules are unlikely to list.
+ */
 function rareVerb(rule: AuditRule, kind: 'resource' | 'url'): string | undefined {
   const verbs = verbsOfAuditRule(kind, rule)
   if (verbs === 'any') return UNHEARD_OF

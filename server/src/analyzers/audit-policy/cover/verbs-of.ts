@@ -2,8 +2,8 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { AuditRule } from '../model.ts'
 
 /**
- * Every verb that a resource request may have (RequestInfo, k8s.io/apiserver pkg/endpoints/request): "" for an
- * HTTP method without a verb, proxy and watch for the old paths of that name.
+ * Every verb that a resource request can have (RequestInfo, k8s.io/apiserver pkg/endpoints/request). "" is for HTTP
+ * methods without an API verb. The legacy /proxy/ and /watch/ paths produce proxy and watch.
  */
 const RESOURCE_VERBS: readonly string[] = [
   'get',
@@ -24,8 +24,8 @@ const URL_VERB = /^[-!#$%&'*+.^_`|~0-9a-z]+$/
 /** The verbs of a rule that resource or non-resource requests can have; 'any' if they are unlimited or unknown. */
 export function verbsOfAuditRule(kind: 'resource' | 'url', rule: AuditRule): readonly string[] | 'any' {
   if (rule.verbs.length === 0) return kind === 'resource' ? RESOURCE_VERBS : 'any'
-  const isSuggested = (verb: string) => hasPlaceholder(verb) || canRequestHaveVerb(kind, verb)
-  return rule.verbs.every(isSuggested) ? rule.verbs : rule.verbs.filter(isSuggested)
+  const isPossibleVerb = (verb: string) => hasPlaceholder(verb) || canRequestHaveVerb(kind, verb)
+  return rule.verbs.every(isPossibleVerb) ? rule.verbs : rule.verbs.filter(isPossibleVerb)
 }
 
 export const canRequestHaveVerb = (kind: 'resource' | 'url', verb: string): boolean =>

@@ -10,16 +10,19 @@ const SAME_EFFECT: Readonly<Record<string, readonly string[]>> = {
   deletecollection: ['delete'],
 }
 
-/** PUT creates an object if its strategy in pkg/registry has AllowCreateOnUpdate. These are the ones of the operations. */
+/**
+ * Checks whether PUT can create the object (AllowCreateOnUpdate in its pkg/registry strategy). Only covers the
+ * resources that `listAuditOperations` uses.
+ */
 const isCreatedByUpdate = ({ apiGroup, resource }: RequestAttributes): boolean =>
   apiGroup === 'rbac.authorization.k8s.io' || (apiGroup === '' && resource === 'services')
 
-/** The other requests that do what `action` does: "patch pods example -n shop" for "create pods -n shop". */
+/** Lists other actions with the same effect: "patch pods example -n shop" for "create pods -n shop". */
 export function listEquivalentActions(action: string, request: RequestAttributes): string[] {
   const { verb, apiGroup, resource, subresource, namespace, name } = request
   const known = findResourceInGroup(apiGroup, resource)
   const served = (subresource === '' ? known : known?.subresources.get(subresource))?.verbs ?? []
-  // To create a subresource, such as exec or token, is a call and stores nothing.
+  // Creating a subresource such as exec or token stores no object, so no other verb is equivalent.
   if (verb === 'create' && subresource !== '') return []
   const [, requestTarget] = action.split(' ')
   const scope = known?.namespaced ? ` -n ${namespace}` : ''

@@ -9,7 +9,10 @@ import {
   type TypicalRequest,
 } from './operations.ts'
 
-/** A sender and a namespace that a rule with level None names. The typical requests only have a few of both. */
+/**
+ * A user or group and a namespace sampled from a rule with level None. The built-in sample requests use only a few
+ * users and namespaces, so they would miss such a rule.
+ */
 export interface NamedScope {
   rule: AuditRule
   /** The user or group; undefined if the rule is for everyone. */
@@ -23,10 +26,16 @@ export interface NamedScope {
 export const isAdministrator = (name = ''): boolean =>
   /^(?:kubernetes-admin|kube[:-]admin|system:(?:admin|masters)|(?:kubeadm|system):cluster-admins)$/.test(name)
 
-/** Kubernetes reserves "system:" for its components. Wildcards and misspelled system names have their own problems. */
+/**
+ * Checks whether the name can be an ordinary user or group. "system:" is reserved for Kubernetes components. Wildcards
+ * and misspelled system names have separate diagnostics.
+ */
 const isAssignable = (list: IdentityList, name: string): boolean =>
   /^(?!system:)\w[\w@.:/-]*$/.test(name) && !findIdentityMistake(list, name)
 
+/**
+ * Returns a scope for each rule with level None that lists an administrator, an ordinary user or group, or a namespace.
+ */
 export const findNamedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedScope[] =>
   rules
     .filter(({ level, nonResourceURLs }) => level === 'None' && nonResourceURLs.length === 0)
@@ -41,7 +50,10 @@ export const findNamedScopes = memoizeByObject((rules: readonly AuditRule[]): Na
     }),
 )
 
-/** What a person does with resources in the operations, and the words around the namespace. */
+/**
+ * The sample resource requests of a human user. `words` is the action's text, split around the namespace so that it can
+ * be replaced.
+ */
 const actionsOfPerson = once(() =>
   listAuditOperations().flatMap(operation =>
     listEquivalentRequests(operation)
@@ -58,7 +70,10 @@ const actionsInOneNamespace = once(() =>
   ),
 )
 
-/** These actions with the sender and the namespace of the scope. Only the sender is parsed: a file can have thousands. */
+/**
+ * Returns the sample requests of a human user, with the scope's user and namespace substituted. Only the user flags are
+ * parsed, because a file can have thousands of scopes.
+ */
 export function listScopeRequests({
   flags,
   namespace,

@@ -10,7 +10,7 @@ export interface Operation {
   group: string
   title: string
   why: string
-  /** An audit log that never shows it is of little use. For the others, there are good reasons to leave them out. */
+  /** Whether not logging this operation is a serious omission. False if there are good reasons to exclude it. */
   isBlindSpot: boolean
   requests: readonly TypicalRequest[]
 }
@@ -22,7 +22,7 @@ interface OperationRow extends Omit<Operation, 'requests'> {
 export interface TypicalRequest {
   /** "get secrets db -n shop --as alice" */
   text: string
-  /** The same without the user. */
+  /** `text` without the user. */
   action: string
   sender: SenderType
   request: RequestAttributes
@@ -48,7 +48,7 @@ export const listAuditOperations = once((): readonly Operation[] =>
   })),
 )
 
-/** The typical requests, and then those that have the same effect with another verb. */
+/** Returns the operation's typical requests, followed by requests that have the same effect with another verb. */
 export const listEquivalentRequests = memoizeByObject(({ requests }: Operation): TypicalRequest[] => {
   const derived = requests.flatMap(({ action, sender, request }) =>
     listEquivalentActions(action, request).flatMap(equivalentAction => parseTypicalRequest(equivalentAction, sender)),
@@ -64,7 +64,10 @@ export const listEquivalentRequests = memoizeByObject(({ requests }: Operation):
   ]
 })
 
-/** All these actions by the other authenticated senders, and in the other namespace. Policies often treat these differently. */
+/**
+ * Returns the operation's requests for each type of authenticated user, in both an ordinary namespace and kube-system.
+ * Policies often treat these cases differently.
+ */
 export const listOperationVariations = memoizeByObject((operation: Operation): TypicalRequest[] => {
   const actions = listEquivalentRequests(operation)
     .filter(({ sender }) => AUTHENTICATED.includes(sender))

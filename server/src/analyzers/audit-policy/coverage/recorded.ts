@@ -23,7 +23,7 @@ export const listOperationRequests = once(() =>
   ),
 )
 
-/** What the policy records of each request of the operations. */
+/** Evaluates the policy for each sample request of each operation. */
 function recordedOperations(policy: AuditPolicy, version: Minor): RecordedOperation[] {
   const evaluate = compileAuditRules(policy, version)
   return listOperationRequests().map(({ operation, request }) => ({
@@ -36,14 +36,14 @@ function recordedOperations(policy: AuditPolicy, version: Minor): RecordedOperat
 const isCatchAll = (rule: AuditRule): boolean => CONDITIONS.every(({ name }) => rule[name].length === 0)
 
 /**
- * Another problem explains why the rule drops requests: an unknown level, a misspelled condition, or no condition although
- * rules follow.
+ * Checks whether the rule drops requests because of a mistake that has its own diagnostic: an unknown level, a
+ * misspelled condition, or a catch-all rule that is not last.
  */
 const isMistaken = (rule: AuditRule | undefined, last: number): boolean =>
   rule !== undefined &&
   (rule.level !== 'None' || rule.losesCondition === true || (rule.index < last && isCatchAll(rule)))
 
-/** The important requests of which the policy records nothing, by the rule that decides. */
+/** Finds important requests that the policy does not log, grouped by the index of the deciding rule. */
 export function findBlindSpots(policy: AuditPolicy, version: Minor) {
   const logsAll = policy.rules.some(isCatchAll) && policy.rules.every(({ level }) => level !== 'None')
   const missing = (logsAll ? [] : recordedOperations(policy, version)).filter(
@@ -56,7 +56,7 @@ export function findBlindSpots(policy: AuditPolicy, version: Minor) {
   )
 }
 
-/** What rules drop of the operations for the people and in the namespaces that they name. */
+/** Finds, for each rule with level None, the operations that it drops for a user, group or namespace that it lists. */
 export function findDroppedInScopes(policy: AuditPolicy, version: Minor) {
   return findNamedScopes(policy.rules).map(scope => {
     const { rule } = scope
@@ -83,13 +83,13 @@ export function findDroppedInScopes(policy: AuditPolicy, version: Minor) {
 
 const firstUncertain = memoizeByObject((rules: AuditPolicy['rules']): number => rules.findIndex(hasTemplatedConditions))
 
-/** A rule that a template writes may match before. */
+/** Checks that no rule up to and including the deciding rule has templated conditions. */
 function isCertain({ rules }: AuditPolicy, { ruleIndex }: RuleOutcome): boolean {
   const firstUnknown = firstUncertain(rules)
   return firstUnknown < 0 || (ruleIndex >= 0 && ruleIndex < firstUnknown)
 }
 
-/** Changes that mean an attack on the whole cluster if a credential of its components was stolen. */
+/** Writes with which an attacker could use a system component's stolen credential against the whole cluster. */
 const SYSTEM_CHANGES = [
   {
     what: 'changes by service accounts in kube-system',

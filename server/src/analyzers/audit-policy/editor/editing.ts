@@ -14,7 +14,10 @@ import { auditPolicyHover } from './hover.ts'
 import { auditPolicyOfObject } from './policy-of.ts'
 import { suggestAuditPolicyValues } from './values.ts'
 
-/** Shown at the end of a line: "Metadata · rule 2 of 9". A dependency on template values comes first. */
+/**
+ * Formats the result that is shown at the end of a line: "Metadata · rule 2 of 9". A rejected policy or an uncertain
+ * level adds a prefix.
+ */
 function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'audit-policy') return explanation.reason().text
   const { outcome, object } = explanation
@@ -29,7 +32,7 @@ function answer(explanation: ExplanationDraft): string {
   return policy.incomplete ? `${outcomeText}, as written` : outcomeText
 }
 
-/** An invalid level counts as None in an outcome. */
+/** Formats the level. An outcome reports an invalid level as None, which would be misleading to display. */
 const formatLevel = (written: string, level: string): string => (written === level ? level : 'no known level')
 
 /** An example request for each of the first rules that a request can reach. */
@@ -66,7 +69,7 @@ function conditions(rule: AuditRule): string[] {
   return parts.length > 0 ? parts : [rule.incomplete ? '…' : rule.index === 0 ? 'everything' : 'everything else']
 }
 
-/** Plural names as written; a whole group by its name. */
+/** Returns the outline labels of a `resources` entry: its resources, or "all of apps" for a whole API group. */
 function resourceNames({ group, resources }: AuditRule['resources'][number]): string[] {
   const wholeGroupText = `all of ${group === '' ? 'core' : group === '*' ? 'any group' : quoteIfNeeded(group)}`
   return resources.length === 0

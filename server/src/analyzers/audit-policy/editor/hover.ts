@@ -47,7 +47,7 @@ export function auditPolicyHover(
   return place && text !== undefined ? HOVERS[place.field]?.(text, place, version) : undefined
 }
 
-/** undefined for values that are not strings or that a template fills in. */
+/** Returns the string at the path, or undefined if the value is templated or not a string. */
 function writtenValueAt({ document }: KubernetesObject, path: Path): string | undefined {
   const node = deref(nodeAt(document.root, path))
   return node?.type === 'scalar' && typeof node.value === 'string' && !hasPlaceholder(node.text)
@@ -98,10 +98,13 @@ function ruleHover(policy: AuditPolicy, index: number, version: Minor): string |
 const ruleTitle = ({ index, level }: AuditRule): string =>
   escapeMarkdown(`Rule ${index + 1}${level === '' ? '' : ` · ${quoteIfNeeded(level)}`}`)
 
-/** A verb stays in lowercase; other words begin a sentence. */
+/** Capitalizes a leading "every". A leading API verb stays lowercase. */
 const sentence = (text: string): string => text.replace(/^every /, 'Every ')
 
-/** An example, or why there is none; undefined if it depends on a template or an unreadable part. */
+/**
+ * Formats an example request that reaches the rule, or the reason why there is none. Returns undefined if that depends
+ * on a template or on unreadable YAML.
+ */
 function formatReach(policy: AuditPolicy, rule: AuditRule, version: Minor): string | undefined {
   if (policy.incomplete || hasTemplatedConditions(rule) || levelOfAuditRule(rule) === undefined) return undefined
   const { request, isComplete } = findRuleExample(policy, rule.index, version)

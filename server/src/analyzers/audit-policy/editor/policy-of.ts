@@ -4,19 +4,19 @@ import type { AuditPolicy, AuditRule } from '../model.ts'
 import { readAuditPolicy, readAuditRule } from '../read.ts'
 
 /**
- * The policy as far as it is readable; partial if something may be missing. `most` limits it to the first rules: a rule
- * depends only on those before it.
+ * Reads as much of the policy as possible, even from an invalid file. `most` limits the number of rules read, which is
+ * safe because a rule depends only on earlier rules.
  */
-export const auditPolicyOfObject = (object: KubernetesObject, most?: number): AuditPolicy =>
-  most === undefined ? object.memo(readRules) : readRules(object, most)
+export const auditPolicyOfObject = (object: KubernetesObject, maxRules?: number): AuditPolicy =>
+  maxRules === undefined ? object.memo(readRules) : readRules(object, maxRules)
 
-const readRules = ({ root, path, index, document }: KubernetesObject, most?: number): AuditPolicy =>
+const readRules = ({ root, path, index, document }: KubernetesObject, maxRules?: number): AuditPolicy =>
   readAuditPolicy(root, {
     path,
     document: index,
     kindLeftOut: false,
     complete: document.problems.length === 0,
-    ...(most !== undefined && { most }),
+    ...(maxRules !== undefined && { most: maxRules }),
   })
 
 /** Reads one rule without the others. */

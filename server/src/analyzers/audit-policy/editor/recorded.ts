@@ -10,7 +10,8 @@ import type { AuditPolicy, AuditRule } from '../model.ts'
 /** The events and bodies that are logged for the requests of a rule. "" if a template fills in the level. */
 export function formatRuleLogging(policy: AuditPolicy, rule: AuditRule): string {
   const level = levelOfAuditRule(rule)
-  if (level === undefined) return hasPlaceholder(rule.level) ? '' : `kube-apiserver rejects ${rejected(rule)}.`
+  if (level === undefined)
+    return hasPlaceholder(rule.level) ? '' : `kube-apiserver rejects ${formatRejectedLevel(rule)}.`
   if (level === 'None') return 'Nothing is logged for these requests.'
   const omitted = [...policy.omitStages, ...rule.omitStages]
   if (omitted.some(hasPlaceholder)) return 'The logged stages depend on template values.'
@@ -19,16 +20,16 @@ export function formatRuleLogging(policy: AuditPolicy, rule: AuditRule): string 
   return `${formatEvents(stages, rule)}.${bodies}`
 }
 
-const rejected = ({ level }: AuditRule): string =>
+const formatRejectedLevel = ({ level }: AuditRule): string =>
   level === '' ? 'a rule without a level' : `the policy, because "${level}" is not a level`
 
-/** Requests are regular or long-running; only the latter have the stage ResponseStarted. */
+/** Describes the events that the rule logs per request. Only long-running requests have the stage ResponseStarted. */
 function formatEvents(stages: readonly AuditStage[], rule: AuditRule): string {
   const share = computeLongRunningShare(rule)
   const ordinary = stages.filter(stage => stage !== 'ResponseStarted')
-  if (share === 'none' || (share === 'some' && ordinary.length === stages.length)) return writes(ordinary)
-  if (share === 'all') return `${writes(stages)} (long-running requests)`
-  return `${writes(ordinary)}; for ${formatLongRunning(rule)} ${ordinary.length > 0 ? 'also' : 'only'} ResponseStarted`
+  if (share === 'none' || (share === 'some' && ordinary.length === stages.length)) return formatEventCount(ordinary)
+  if (share === 'all') return `${formatEventCount(stages)} (long-running requests)`
+  return `${formatEventCount(ordinary)}; for ${formatLongRunning(rule)} ${ordinary.length > 0 ? 'also' : 'only'} ResponseStarted`
 }
 
 function formatLongRunning(rule: AuditRule): string {
@@ -38,7 +39,7 @@ function formatLongRunning(rule: AuditRule): string {
   return streams ? 'watches and streams' : 'watches'
 }
 
-function writes(stages: readonly AuditStage[]): string {
+function formatEventCount(stages: readonly AuditStage[]): string {
   if (stages.length === 0) return 'Logs no events, because their stages are omitted'
   return `Logs ${stages.length === 1 ? '1 event' : `${stages.length} events`} per request: ${joinShortList(stages, 'and')}`
 }

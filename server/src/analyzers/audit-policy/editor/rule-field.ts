@@ -14,14 +14,17 @@ export type RuleField = TextsOf<typeof ruleFields> | TextsOf<typeof entryFields>
 export interface RulePlace {
   field: RuleField
   rule: AuditRule
-  /** The entry of `resources` around it. */
+  /** The enclosing `resources` entry, if any. */
   entry: GroupResources | undefined
 }
 
 const RULE = structSchema('', ruleFields)
 const ENTRY = structSchema('', entryFields)
 
-/** The string at a path in the rule: "verbs[0]", "resources[1].group"; undefined for anything else. */
+/**
+ * Resolves a path within a rule, such as "verbs[0]" or "resources[1].group". Returns undefined unless the field is a
+ * string or a list of strings.
+ */
 export function findAuditRulePlace(rule: AuditRule, [name, at, inner]: Path): RulePlace | undefined {
   const entry = name === 'resources' && typeof at === 'number' ? rule.resources[at] : undefined
   const field = entry ? inner : name

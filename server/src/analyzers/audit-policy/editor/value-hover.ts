@@ -39,7 +39,10 @@ function formatLiteral(name: string): string {
   return 'Compared literally with the authenticated user. With `--as`, that is the user who sends the request.'
 }
 
-/** The verb of requests whose HTTP method has no API verb is empty, and there are rare methods without a description. */
+/**
+ * Returns the hover for a verb. Also handles "" (an HTTP method without an API verb) and rare methods that are valid
+ * but have no description.
+ */
 export function auditVerbHover(verb: string, rule: AuditRule): string {
   const requests = requestKindOfAuditRule(rule)
   const rare = isRequestVerb(verb, requests) ? '' : undefined

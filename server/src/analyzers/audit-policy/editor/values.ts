@@ -93,7 +93,10 @@ function accountGroups(policyValues: OwnValues): string[] {
   return namespaces.map(namespace => `system:serviceaccounts:${namespace}`)
 }
 
-/** The core group, the policy's groups, those that the version serves, and well-known ones of other vendors. */
+/**
+ * Lists API groups to suggest: the core group, groups already in the policy, groups served in this version, and
+ * well-known third-party groups.
+ */
 const groups = (policyValues: OwnValues, version: Minor): string[] => [
   '',
   ...policyValues(rule => rule.resources.map(({ group }) => group)),
@@ -116,7 +119,10 @@ function resources({ group }: GroupResources, version: Minor): ValueSuggestion[]
 /** The values that the policy already has in a list of its rules. */
 type OwnValues = (listOf: (rule: AuditRule) => string[]) => string[]
 
-/** Without duplicates; `mark` is at the cursor. */
+/**
+ * Returns a function that collects the distinct values of a field across all rules. It skips the value being typed,
+ * which contains the cursor marker `mark`.
+ */
 function ownValues(object: KubernetesObject, mark: string): OwnValues {
   const list = deref(nodeAt(object.root, ['rules']))
   const count = list?.type === 'sequence' ? list.items.length : 0

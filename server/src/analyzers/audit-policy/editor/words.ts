@@ -28,7 +28,10 @@ function formatTarget(rule: AuditRule, version: Minor): string {
   return ` ${on} ${formatResources(rule, version)}${place === '' ? '' : ` ${place}`}`
 }
 
-/** Entries contain lists themselves, hence the semicolons. Whole groups are listed together. */
+/**
+ * Formats the rule's `resources`, with whole API groups first. Entries are separated by semicolons because they contain
+ * commas.
+ */
 function formatResources({ resources }: AuditRule, version: Minor): string {
   if (resources.length === 0) return 'any resource'
   const whole = resources.filter(isWholeGroup)
@@ -77,7 +80,7 @@ function formatPattern(pattern: string): string {
 
 const formatName = (name: string): string => (name === '' ? 'nothing (requests without a name)' : quoteIfNeeded(name))
 
-/** "" for resources that are known to be cluster-scoped. */
+/** Formats the namespace condition. Returns "" if there is none and all resources are known to be cluster-scoped. */
 function formatNamespaces({ namespaces, resources }: AuditRule): string {
   if (namespaces.length === 0) return isClusterScoped(resources) ? '' : 'in any namespace'
   const named = namespaces.filter(namespace => namespace !== '')

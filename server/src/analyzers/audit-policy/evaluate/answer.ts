@@ -5,7 +5,10 @@ import { IF_FILLED_IN, type Truth } from '../../truth.ts'
 import type { AuditRule } from '../model.ts'
 import { auditRuleMatches, CONDITIONS, type ConditionName, type RuleCondition } from './conditions.ts'
 
-/** Whether a rule matches a request, as far as the file shows. */
+/**
+ * Checks whether a rule matches a request. The result is conditional if it depends on template values or unreadable
+ * text.
+ */
 export function evaluateAuditRule(rule: AuditRule, request: RequestAttributes, version: Minor): Truth {
   if (rule.incomplete) return IF_FILLED_IN
   if (auditRuleMatches(rule, request, version)) return true
@@ -14,7 +17,9 @@ export function evaluateAuditRule(rule: AuditRule, request: RequestAttributes, v
     : IF_FILLED_IN
 }
 
-/** Whether one condition matches; if it matches without the template values, it also matches with them. */
+/**
+ * Checks one condition of a rule. A match on a literal value is certain, even if the list also has templated values.
+ */
 export function evaluateAuditCondition(
   condition: RuleCondition,
   rule: AuditRule,
@@ -44,7 +49,7 @@ export function listConditionValues(rule: AuditRule, name: ConditionName): reado
   return rule.resources.flatMap(entry => [entry.group, ...entry.resources, ...entry.resourceNames])
 }
 
-/** What the rule matches depends on template values. */
+/** Checks whether the rule's conditions are templated or partly unreadable. */
 export function hasTemplatedConditions(rule: AuditRule): boolean {
   return rule.incomplete || CONDITIONS.some(({ name }) => listConditionValues(rule, name).some(hasPlaceholder))
 }

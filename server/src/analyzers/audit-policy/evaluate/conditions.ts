@@ -30,7 +30,7 @@ export const CONDITIONS: readonly RuleCondition[] = [
   { name: 'nonResourceURLs', given: isUrlRule, holds: nonResourceURLsHold },
 ]
 
-/** ruleMatches of checker.go. A value that a template fills in matches nothing here: see answer.ts. */
+/** Mirrors ruleMatches in checker.go. Templated values never match here; `evaluateAuditRule` accounts for them. */
 export function auditRuleMatches(rule: AuditRule, request: RequestAttributes, version: Minor): boolean {
   return (
     senderMatches(rule, request) &&
@@ -44,10 +44,13 @@ export function auditRuleMatches(rule: AuditRule, request: RequestAttributes, ve
 export const senderMatches = (rule: AuditRule, request: RequestAttributes): boolean =>
   usersHold(rule, request) && userGroupsHold(rule, request)
 
-/** Never matches a non-resource request. */
+/** Checks whether the rule is limited to resource requests. */
 export const isResourceRule = (rule: AuditRule): boolean => rule.namespaces.length > 0 || rule.resources.length > 0
 
-/** Never matches a resource request. If the rule also has namespaces or resources, the URLs are ignored. */
+/**
+ * Checks whether the rule is limited to non-resource requests. If it also has namespaces or resources, its URLs are
+ * ignored.
+ */
 export function isUrlRule(rule: AuditRule): boolean {
   return rule.nonResourceURLs.length > 0 && !isResourceRule(rule)
 }
@@ -59,11 +62,11 @@ function usersHold(rule: AuditRule, request: RequestAttributes): boolean {
 function userGroupsHold({ userGroups }: AuditRule, request: RequestAttributes): boolean {
   if (userGroups.length === 0) return true
   if (request.user === undefined) return false
-  return sharesOne(userGroups, request.groups)
+  return hasCommonValue(userGroups, request.groups)
 }
 
-/** Two long lists are compared through a set, so that the work stays in proportion to their lengths. */
-function sharesOne(values: readonly string[], others: readonly string[]): boolean {
+/** Checks whether the lists intersect. Uses a set for long lists to stay linear. */
+function hasCommonValue(values: readonly string[], others: readonly string[]): boolean {
   if (Math.min(values.length, others.length) <= 8) return values.some(value => others.includes(value))
   const known = new Set(values)
   return others.some(value => known.has(value))
@@ -101,8 +104,8 @@ export function resourceNameMatches(entry: GroupResources, name: string): boolea
 }
 
 /**
- * A star alone, "pods", "pods/log", a subresource after a star and a slash, and "pods/*", which also matches pods
- * itself.
+ * Checks a resource against a pattern. The forms are "*", "pods", "pods/log", a wildcard resource with a fixed
+ * subresource, and "pods/*", which also matches pods itself.
  */
 export function resourcePatternMatches(pattern: string, resource: string, subresource: string): boolean {
   if (pattern === '*' || pattern === joinSubresource(resource, subresource)) return true

@@ -8,10 +8,13 @@ import { LEVELS, STAGES } from '../levels.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 import { auditRuleMatches } from './conditions.ts'
 
-/** What kube-apiserver does with a request. */
+/** Computes how kube-apiserver logs a request. */
 export type Evaluate = (request: ApiRequest) => AuditOutcome
 
-/** Values that a template fills in match nothing here; explainPolicy shows what depends on them. */
+/**
+ * Returns an evaluator for the policy. Templated values never match; `explainAuditPolicy` reports when the outcome
+ * depends on them.
+ */
 export function compileAuditPolicy(policy: AuditPolicy, version: Minor): Evaluate {
   const decide = compileAuditRules(policy, version)
   return request => {
@@ -20,7 +23,7 @@ export function compileAuditPolicy(policy: AuditPolicy, version: Minor): Evaluat
   }
 }
 
-/** The same without the events, which is much faster. Requests that match the same rule share their outcome. */
+/** Like `compileAuditPolicy`, but much faster because it does not compute events. Outcomes are cached per rule. */
 export function compileAuditRules(policy: AuditPolicy, version: Minor): (request: RequestAttributes) => RuleOutcome {
   const outcomeOf = memoize((rule: AuditRule | undefined) => outcomeOfAuditRule(policy, rule))
   return request => outcomeOf(policy.rules.find(rule => auditRuleMatches(rule, request, version)))
@@ -30,9 +33,9 @@ export function compileAuditRules(policy: AuditPolicy, version: Minor): (request
 export type RuleOutcome = Omit<AuditOutcome, 'events' | 'dependsOn'>
 
 /**
- * EvaluatePolicyRule of k8s.io/apiserver pkg/audit/policy/checker.go, once the rule is found: the omitted stages are
- * those of the policy and the rule together, and omitManagedFields of the rule overrides that of the policy. Without a
- * rule nothing is logged, but the outcome still has the two settings of the policy.
+ * Returns the outcome for a matched rule. Mirrors EvaluatePolicyRule (k8s.io/apiserver pkg/audit/policy/checker.go):
+ * omitStages is the union of the policy's and the rule's lists, and the rule's omitManagedFields overrides the
+ * policy's. Without a rule, the level is None and the policy's settings are returned.
  */
 export function outcomeOfAuditRule(policy: AuditPolicy, rule: AuditRule | undefined): RuleOutcome {
   return {
@@ -43,11 +46,11 @@ export function outcomeOfAuditRule(policy: AuditPolicy, rule: AuditRule | undefi
   }
 }
 
-/** undefined for an unknown level, with which kube-apiserver rejects the policy. */
+/** Returns the rule's level, or undefined if it is invalid, in which case kube-apiserver rejects the policy. */
 export const levelOfAuditRule = (rule: AuditRule | undefined): AuditLevel | undefined =>
   LEVELS.find(level => level === rule?.level)
 
-/** The outcome of one request, which shares no lists with other outcomes. */
+/** Adds a request's events to a rule's outcome. The result shares no arrays with other outcomes. */
 export function buildAuditOutcome(outcome: RuleOutcome, request: RequestAttributes): AuditOutcome {
   const { level, ruleIndex, omitStages, omitManagedFields } = outcome
   const events = listAuditEvents(level, omitStages, request)
@@ -99,8 +102,8 @@ function bodiesOf(request: RequestAttributes): Bodies {
 }
 
 /**
- * The stages of a request (WithAudit and WithFailedAuthenticationAudit of k8s.io/apiserver
- * pkg/endpoints/filters). Panic is omitted, because no request has it normally.
+ * Returns the stages that a request passes through (WithAudit and WithFailedAuthenticationAudit in k8s.io/apiserver
+ * pkg/endpoints/filters). Panic is excluded because normal requests never reach it.
  */
 function stagesOf(request: RequestAttributes): readonly AuditStage[] {
   if (request.user === undefined) return ['ResponseStarted']

@@ -10,13 +10,19 @@ import type { AuditPolicy } from '../model.ts'
 /** kubectl sends get for these, and create before Kubernetes 1.31. */
 const STREAMS: ReadonlySet<string | undefined> = new Set(['exec', 'attach', 'portforward'])
 
-/** The verb of a request that does the same, and that people think of first. */
+/**
+ * Returns the equivalent verb that policy authors usually list instead: delete for deletecollection, and create for a
+ * get on a stream such as exec.
+ */
 function betterKnownVerb({ verb, subresource }: RequestAttributes): string | undefined {
   if (verb === 'deletecollection') return 'delete'
   return verb === 'get' && STREAMS.has(subresource) ? 'create' : undefined
 }
 
-/** Adds verbs to the rules that log the same with another verb, if that is enough to log all of these requests. */
+/**
+ * Returns a fix that adds the missing verbs to the rules that already log an equivalent verb. Empty unless that covers
+ * all `missing` requests.
+ */
 export function missedVerbFixes(policy: AuditPolicy, missing: readonly RecordedOperation[], version: Minor): FixPlan[] {
   if (!missing.every(({ request }) => betterKnownVerb(request.request))) return []
   const evaluate = compileAuditPolicy(policy, version)

@@ -18,11 +18,14 @@ export interface UnsentVerb extends VerbMistake {
   instead: string[]
   /** An earlier item of the list is replaced with some of the same verbs. */
   repeats: boolean
-  /** No request that matches the other conditions has a verb of the rule, so it matches nothing. */
+  /** All of the rule's verbs are invalid, so the rule matches nothing. */
   dead: boolean
 }
 
-/** The verbs of a rule that no request of its kind has, found one by one: a list can have more than anyone reports. */
+/**
+ * Yields the rule's verbs that no matching request can have. It is lazy because a list can have more invalid verbs than
+ * are reported.
+ */
 export function* findUnsentVerbs(rule: AuditRule): Generator<UnsentVerb> {
   const kind = requestKindOfAuditRule(rule)
   const isVoid = (verb: string) => !hasPlaceholder(verb) && !isRequestVerb(verb, kind)

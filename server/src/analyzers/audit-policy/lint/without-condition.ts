@@ -13,17 +13,20 @@ const EVERY: Record<RemovableCondition, string> = {
   resourceNames: 'every name',
 }
 
-/** What a rule matches without one of its lists, and whether that is exactly what a "*" in the list means. */
+/**
+ * Describes what a rule would match if `list` were removed. `isSuggested` is true if the removal does exactly what a
+ * "*" in the list was meant to do.
+ */
 export function describeRuleWithoutCondition(
   rule: AuditRule,
   list: RemovableCondition,
 ): { matches: string; isSuggested: boolean } {
-  if (!isBesideOthers(rule, list)) return { matches: 'every request', isSuggested: false }
+  if (!hasOtherConditions(rule, list)) return { matches: 'every request', isSuggested: false }
   // Without "namespaces" the rule also matches non-resource requests, unless it has "resources".
   if (list === 'namespaces' && rule.resources.length === 0)
     return { matches: `${EVERY[list]}, including non-resource requests`, isSuggested: false }
   return { matches: EVERY[list], isSuggested: true }
 }
 
-const isBesideOthers = (rule: AuditRule, list: RemovableCondition): boolean =>
+const hasOtherConditions = (rule: AuditRule, list: RemovableCondition): boolean =>
   CONDITIONS.some(({ name }) => name !== list && rule[name].length > 0)

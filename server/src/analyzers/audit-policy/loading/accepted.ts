@@ -6,7 +6,10 @@ import type { AuditPolicy, AuditRule } from '../model.ts'
 import { loadAuditPolicyDocument } from './load.ts'
 import { validateAuditPolicyFile } from './validate-file.ts'
 
-/** Without rules that depend on template values, which could match anything. */
+/**
+ * Reads the policy, or returns undefined if kube-apiserver rejects it. Drops templated rules, which could match
+ * anything.
+ */
 export function readAcceptedAuditPolicy(object: KubernetesObject, version: Minor): AuditPolicy | undefined {
   if (!loadAuditPolicyDocument(object.document, object, version).ok) return undefined
   const { policy } = validateAuditPolicyFile(object, version)

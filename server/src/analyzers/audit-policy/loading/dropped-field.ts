@@ -17,7 +17,7 @@ const ENTRY_FIELDS = Object.keys(entryFields)
 
 const FIELDS: Record<string, Record<string, Schema>> = { policy: policyFields, rule: ruleFields, entry: entryFields }
 
-/** Common wrong names of fields, too different for the search by spelling. */
+/** Common wrong field names, checked before the spelling heuristic. */
 const SYNONYMS: Record<string, string> = {
   user: 'users',
   username: 'users',
@@ -42,14 +42,14 @@ const WIDER: Record<string, string> = {
 }
 
 /**
- * A key that the lenient decoder of kube-apiserver ignores (k8s.io/apiserver/pkg/audit/policy/reader.go, 1.26 and later
- * with a warning): what the rule matches without it, and where the key belongs.
+ * Reports an unknown key, with its effect on the rule and the field that was probably meant. kube-apiserver's lenient
+ * decoder ignores such keys, with a warning in 1.26 and later (k8s.io/apiserver/pkg/audit/policy/reader.go).
  */
 export function droppedFieldFinding(root: MappingNode, policy: AuditPolicy, path: Path): Finding {
   const key = String(path.at(-1))
   const owner = ownerOf(policy, path)
-  const suggestion = meaning(owner, key)
-  const effect = consequence(owner, suggestion.field)
+  const suggestion = guessIntendedField(owner, key)
+  const effect = describeConsequence(owner, suggestion.field)
   const advice = suggestion.field
     ? suggestion.misplaced
       ? ` "${suggestion.field}" belongs in the rule, not in "resources".`
@@ -89,11 +89,11 @@ function ownerOf(policy: AuditPolicy, path: Path): Owner {
 
 interface Meaning {
   field: string | undefined
-  /** A field of the rule in one of its resource entries. */
+  /** The field belongs in the rule, but was written inside a `resources` entry. */
   misplaced: boolean
 }
 
-function meaning(owner: Owner, key: string): Meaning {
+function guessIntendedField(owner: Owner, key: string): Meaning {
   if (hasPlaceholder(key) || owner.in === 'metadata') return { field: undefined, misplaced: false }
   if (owner.in === 'policy') return { field: pick(key, POLICY_FIELDS), misplaced: false }
   if (owner.in === 'rule') return { field: pick(key, RULE_FIELDS), misplaced: false }
@@ -108,8 +108,11 @@ function pick(key: string, fields: readonly string[]): string | undefined {
   return synonym && fields.includes(synonym) ? synonym : findNearestWord(key, fields)
 }
 
-/** "" when only the key itself has no effect. */
-function consequence(owner: Owner, field: string | undefined): string {
+/**
+ * Describes the effect of ignoring the key, such as "this rule matches every user". Returns "" if there is no further
+ * effect.
+ */
+function describeConsequence(owner: Owner, field: string | undefined): string {
   if (owner.in === 'policy') return field === 'rules' ? 'the policy has no rules' : ''
   if (owner.in === 'metadata') return ''
   const { rule } = owner
@@ -132,6 +135,7 @@ function isListEmpty(rule: AuditRule, field: string): boolean {
 
 const isBare = (rule: AuditRule): boolean => Object.keys(WIDER).every(field => isListEmpty(rule, field))
 
+/** Returns fixes for an unknown key: rename it, move it up to the rule, or remove it. */
 function fixesFor(
   root: MappingNode,
   policy: AuditPolicy,

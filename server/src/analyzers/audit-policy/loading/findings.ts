@@ -31,7 +31,7 @@ export function auditPolicyFindings(object: KubernetesObject, analysis: FileVali
   ]
   return [
     ...(header ? [auditHeaderFinding(header, object.path, kindGiven)] : []),
-    ...readable(object, ofValues),
+    ...dropFindingsOnBrokenLines(object, ofValues),
     ...(empty ? [emptyPolicyFinding(object.path, rulesGiven)] : []),
     ...(policy.kindLeftOut && !policy.incomplete ? [missingKindFinding(object.path)] : []),
   ]
@@ -60,15 +60,18 @@ function structureFinding(
   }
 }
 
-/** Without findings on a line with a syntax error, where the parsed values are not the intended ones. */
-function readable({ document, toRange }: KubernetesObject, findings: Finding[]): Finding[] {
+/** Drops findings on lines with a syntax error, where the parsed values are unreliable. */
+function dropFindingsOnBrokenLines({ document, toRange }: KubernetesObject, findings: Finding[]): Finding[] {
   if (document.problems.length === 0) return findings
   const broken = new Set(document.problems.map(problem => toRange(problem).start.line))
   const locator = createNodeLocator(document.root)
   return findings.filter(({ at }) => !broken.has(toRange(locator.spanOf(at)).start.line))
 }
 
-/** `spec: {rules: [...]}`, as in other kinds; undefined for any other unknown key. */
+/**
+ * Reports rules that are nested under an unknown key, as in `spec: {rules: [...]}`. Returns undefined for any other
+ * unknown key.
+ */
 function wrappedRules({ path, rules }: AuditPolicy, top: Fields, key: string): Finding | undefined {
   const wrapper = deref(top.get(key)?.value)
   if (wrapper?.type !== 'mapping' || rules.length > 0) return undefined

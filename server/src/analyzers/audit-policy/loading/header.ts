@@ -45,7 +45,7 @@ export function findAuditHeaderFault({ apiVersion, kind }: TypeHeader, version: 
   return internal ? { fault: 'apiVersion-unknown', apiVersion, internal } : undefined
 }
 
-/** `path` leads to the object in its document. */
+/** Builds the finding for a wrong apiVersion or kind. `path` is the policy's path in its document. */
 export function auditHeaderFinding(fault: HeaderFault, path: Path, kindGiven: boolean): Finding {
   switch (fault.fault) {
     case 'apiVersion-missing':

@@ -9,7 +9,10 @@ import { LEVELS, STAGES } from '../levels.ts'
 /** Words for "do not log"; most of them are false in YAML. */
 const NOT_RECORDED = new Set(['off', 'no', 'n', 'false', '0', 'never', 'nothing', 'disabled'])
 
-/** Levels and stages resemble each other, so a word is compared with both: RequestResponse is not a typo of a stage. */
+/**
+ * Finds the level or stage that is closest to a word. Both lists are searched together, so that the level
+ * RequestResponse is not mistaken for a misspelled stage.
+ */
 export function suggestLevelOrStage(word: string): { level?: string; stage?: string } {
   const suggestion = findNearestWord(word.trim(), [...LEVELS, ...STAGES])
   if (suggestion === undefined) return {}
@@ -39,7 +42,7 @@ export function invalidLevelFixes(written: string | Node | undefined, path: Path
     preferred,
     changes: [{ op: 'set', path, value: level }],
   })
-  // The first choice is the one that reports show, and it must not turn logging off.
+  // Reports show only the first fix, so None goes last.
   const choices = [...LEVELS.filter(level => level !== 'None'), 'None']
   return suggestion === undefined ? choices.map(level => set(level, false)) : [set(suggestion, true)]
 }

@@ -11,8 +11,9 @@ import { type FileValidation, validateAuditPolicyFile } from './validate-file.ts
 type Loaded = Omit<AuditPolicyFile, 'problems'>
 
 /**
- * The result of k8s.io/apiserver/pkg/audit/policy/reader.go for the first document: decoding, then the version, then
- * validation, then whether there are rules. `object` is undefined if the document is not a mapping.
+ * Simulates loading a policy file's first document. Mirrors the order in k8s.io/apiserver/pkg/audit/policy/reader.go:
+ * decode, check the version, validate, and require at least one rule. `object` is undefined if the document is not a
+ * mapping.
  */
 export function loadAuditPolicyDocument(
   document: YamlDocument,
@@ -30,7 +31,7 @@ export function loadAuditPolicyDocument(
 
 /** The first reason why kube-apiserver does not start with a policy, in a few words: "invalid omitStages[0]". */
 export function describeAuditRejection({ document }: KubernetesObject, analysis: FileValidation): string | undefined {
-  // Errors in the text of a template can be gone when it is rendered.
+  // A template's syntax errors may disappear when it is rendered.
   if (document.problems.length > 0) return document.template ? undefined : 'syntax error'
   const { header, structure, errors, policy } = analysis
   if (header) return 'invalid apiVersion or kind'
@@ -58,7 +59,10 @@ function unknownVersion(warnings: string[]): Loaded {
   return rejected('version', [{ path: '', message }], warnings)
 }
 
-/** Wrong types, and a header with an unknown type; without apiVersion, the internal type is decoded. */
+/**
+ * Returns the decoder's error for an unknown apiVersion or kind, or for a value of the wrong type. Without apiVersion,
+ * kube-apiserver decodes into the internal type, which ignores `rules`.
+ */
 function decodeRejection({ header, structure, policy }: FileValidation): Loaded | undefined {
   const finding = header && auditHeaderFinding(header, policy.path, true)
   if (finding?.apiServer?.stage === 'decode') {

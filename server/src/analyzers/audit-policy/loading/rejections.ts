@@ -26,7 +26,7 @@ export function auditErrorToFinding(error: AuditPolicyError): Finding {
   }
 }
 
-/** The first group "*", which older versions reject. */
+/** Reports the first use of the group "*", which older Kubernetes versions reject. */
 export function wildcardGroupFindings({ rules }: AuditPolicy, version: Minor): Finding[] {
   if (version < ANY_GROUP_SINCE) return []
   const entry = rules.flatMap(({ resources }) => resources).find(({ group }) => group === '*')
@@ -112,7 +112,7 @@ function fixesFor(error: AuditPolicyError): FixPlan[] {
   }
 }
 
-/** "https://host/healthz" and "healthz" both to "/healthz". */
+/** Converts "https://host/healthz" or "healthz" to "/healthz". */
 function withSlash(url: string): string {
   const scheme = url.indexOf('://')
   if (scheme < 0) return `/${url.replace(/^\*+/, '')}`

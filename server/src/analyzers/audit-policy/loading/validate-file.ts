@@ -28,7 +28,7 @@ export function validateAuditPolicyFile(object: KubernetesObject, version: Minor
   const policy = readAuditPolicy(root, {
     path: object.path,
     // A policy embedded in another object is a file of its own.
-    document: isFile(object) && MARKED.test(object.document.text) ? object.index : 0,
+    document: isFile(object) && DOCUMENT_SEPARATOR.test(object.document.text) ? object.index : 0,
     kindLeftOut: header.apiVersion !== undefined && object.kind === undefined && !object.implied,
     isPart: object.implied === true && object.path.length === 0,
     complete: wrongTypes.length === 0 && object.document.problems.length === 0,
@@ -43,7 +43,7 @@ export function validateAuditPolicyFile(object: KubernetesObject, version: Minor
   }
 }
 
-/** Definitions of Helm are also documents, but without a mark. */
-const MARKED = /^---/m
+/** Detects a real document separator. Helm `define` blocks are also parsed as documents, but have no separator. */
+const DOCUMENT_SEPARATOR = /^---/m
 
 const isFile = ({ path, outerPath }: KubernetesObject): boolean => path.length + outerPath.length === 0

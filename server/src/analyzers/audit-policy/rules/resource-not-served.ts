@@ -97,7 +97,7 @@ resources:
   },
 })
 
-/** Entries that can be removed without any effect. All of them are one problem. */
+/** An obsolete entry whose removal has no effect. All such entries are reported in one diagnostic. */
 interface Leftover {
   rule: AuditRule
   path: Path

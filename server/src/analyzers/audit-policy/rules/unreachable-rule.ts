@@ -46,9 +46,9 @@ resources:
     for (const [first, indices] of groupBy(covering.keys(), index => covering.get(index))) {
       const by = policy.rules[first ?? -1]
       const dead = indices.flatMap(index => policy.rules[index] ?? [])
-      // The misspelled key is the cause, and has its own problem.
+      // A misspelled key widened the rule, and is reported separately.
       if (!by || by.losesCondition) continue
-      // A rule that matches just as much would make this one unreachable.
+      // A rule with equivalent conditions is not moved up, because it would shadow `by` in turn.
       const movable = new Set(dead.filter(rule => !recordsSame(rule, by) && !auditRuleCovers(rule, by, version)))
       const isMoved = movable.size > 0 && !hidesOthers(movable, dead, policy, version)
       const fixes = [...(isMoved ? [moveBefore([...movable], by)] : []), removal(dead, by)]
@@ -77,7 +77,7 @@ resources:
   },
 })
 
-/** Whether one of the moved rules would then hide another of the rules that never apply. */
+/** Checks whether a moved rule would shadow another of the unreachable rules. */
 function hidesOthers(
   moved: ReadonlySet<AuditRule>,
   dead: readonly AuditRule[],
@@ -94,7 +94,7 @@ const removal = (dead: readonly AuditRule[], by: AuditRule): FixPlan => ({
   changes: dead.map(({ path }) => ({ op: 'remove', path })),
 })
 
-/** The rules before the one that matches their requests: the others keep their order. */
+/** Returns a fix that moves the rules before the rule that shadows them. */
 const moveBefore = (rules: readonly AuditRule[], { index }: AuditRule): FixPlan => ({
   title: `Move ${named(rules)} before rule ${index + 1}`,
   changes: rules.map(({ path }) => ({ op: 'move', path, before: index })),

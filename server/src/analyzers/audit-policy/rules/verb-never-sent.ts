@@ -83,7 +83,10 @@ const VERB_OF_METHOD: ReadonlyMap<string, string> = new Map([
   ['put', 'update'],
 ])
 
-/** HTTP methods in a rule for both kinds of requests, each with the equivalent verb for resources. */
+/**
+ * Finds post and put in a rule that also matches resource requests but lacks create or update. Returns tuples of index,
+ * HTTP method and equivalent API verb.
+ */
 function methodsForObjects(rule: AuditRule): [number, string, string][] {
   if (rule.incomplete || requestKindOfAuditRule(rule) !== 'both') return []
   const methodVerbs = rule.verbs.flatMap((verb, index): [number, string, string][] => {

@@ -21,7 +21,7 @@ export type Matched =
 
 export interface Failed {
   condition: ConditionName
-  /** It has conditions if a template fills in some of the expected values. */
+  /** False, or conditional if some of the rule's values are templated. */
   answer: Exclude<Truth, true>
   /** The place to show: the list, or the one item that nearly matched. */
   at: Path
@@ -42,5 +42,5 @@ export type FailureCause =
   | { type: 'group'; wanted: readonly string[]; had: string; near: boolean }
   /** resources: the entries for the group do not contain the resource; `near` if one differs only in the subresource */
   | { type: 'resource'; wanted: readonly string[]; had: string; near: boolean }
-  /** resources: everything except the name matches; `why` a request has none */
+  /** resources: everything except the name matches; `why` explains why the request has no name */
   | { type: 'name'; wanted: readonly string[]; had: string; why: string }

@@ -8,7 +8,10 @@ import type { FailureCause } from './condition-result.ts'
 
 type ConditionFailure = { at: Path; cause: FailureCause }
 
-/** Why no entry of `resources` matches, by the closest entry. Call it only if none matches. */
+/**
+ * Explains why no `resources` entry matches, using the closest entry: a wrong name first, then a wrong subresource,
+ * then a wrong group. Call it only if no entry matches.
+ */
 export function findResourcesFailure(rule: AuditRule, request: RequestAttributes, version: Minor): ConditionFailure {
   const ofGroup = rule.resources.filter(entry => apiGroupMatches(entry.group, request.apiGroup, version))
   return (
@@ -45,7 +48,9 @@ function nameFailure(entry: GroupResources, request: RequestAttributes): Conditi
   return { at: [...entry.path, 'resourceNames'], cause }
 }
 
-/** "pods" for a request for pods/log, or "pods/log" for a request for pods or pods/exec. */
+/**
+ * Detects a subresource mismatch: "pods" for a request for pods/log, or "pods/log" for a request for pods or pods/exec.
+ */
 function subresourceFailure(entry: GroupResources, request: RequestAttributes): ConditionFailure | undefined {
   const { resource, subresource } = request
   const index = entry.resources.findIndex(pattern => pattern === resource || pattern.startsWith(`${resource}/`))
@@ -56,7 +61,7 @@ function subresourceFailure(entry: GroupResources, request: RequestAttributes): 
   return { at: [...entry.path, 'resources', index], cause }
 }
 
-/** The resource is named for another group. Patterns for any resource do not count. */
+/** Detects an entry that lists the requested resource under the wrong API group. Wildcard resources do not count. */
 function groupFailure(entry: GroupResources, request: RequestAttributes): ConditionFailure | undefined {
   const { resource, subresource, apiGroup } = request
   const named = entry.resources.some(

@@ -18,7 +18,7 @@ import { evaluateAuditConditions } from './conditions.ts'
 import { failedConditionLabel, formatConditionFailure, formatConditionMatch, formatFailureCause } from './reasons.ts'
 import { formatAuditEvents } from './writes.ts'
 
-/** The step of a rule that does not match, or may not match. Its place is the condition that fails. */
+/** Builds the trace step for a rule that does not or may not match. The step points at the failing condition. */
 export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttributes, version: Minor): StepDraft {
   const label = ruleLabel(rule)
   const answer = evaluateAuditRule(rule, request, version)
@@ -72,8 +72,8 @@ function formatLevel({ level }: AuditRule): string {
 }
 
 /**
- * One step for all rules after the one that decides. Its range extends from the first to the last of them. It names
- * the first of them that would match the request.
+ * Builds a single trace step that spans all rules after the deciding rule. It names the first later rule that would
+ * also match.
  */
 export function buildUnreachedRuleSteps(
   rules: readonly AuditRule[],

@@ -24,7 +24,10 @@ export function findDefaultFsType(driver: string, cluster: ManifestCluster): str
 const isProvisioner = ({ image, texts }: Container): boolean =>
   PROVISIONER_IMAGE.test(image) || texts.some(({ text }) => text.includes('-default-fstype'))
 
-/** The last flag counts. Without the flag, version 2.0 and later set no fsType, and earlier versions set ext4. */
+/**
+ * Reads --default-fstype from the provisioner's container; the last occurrence wins. Without the flag, version 2.0 and
+ * later set no fsType, and earlier versions set ext4.
+ */
 function readDefaultFsType({ image, texts }: Container, isIncomplete: boolean): string | undefined {
   const commandLine = texts.map(({ text }) => text).join(' ')
   const value = [...commandLine.matchAll(FLAG)].at(-1)?.[1]

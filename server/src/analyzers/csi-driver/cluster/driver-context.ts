@@ -8,12 +8,12 @@ import { readDriver } from '../read.ts'
 import { indexCsiPlugins, type Plugin, type Plugins } from './plugins.ts'
 import { type DriverUse, indexDriverUses } from './uses.ts'
 
-/** What else is in the files; computed once for all CSIDrivers. */
+/** An index of the objects that relate to CSIDrivers, computed once for all drivers. */
 export interface DriverContext {
   cluster: ManifestCluster
   /** The names of all CSIDrivers in the files. */
   drivers: ReadonlySet<string>
-  /** The names of those that support inline volumes, or may do so in a template. */
+  /** The names of the drivers that support inline volumes, or may do so depending on a template. */
   inlineDrivers: ReadonlySet<string>
   uses: ReadonlyMap<string, readonly DriverUse[]>
   plugins: Plugins
@@ -38,8 +38,8 @@ function maySupportInline({ root, path }: KubernetesObject): boolean {
 }
 
 /**
- * Workloads that run the driver: those that contain its name, or else those with a registrar in the same file or, failing
- * that, target, if there is no other CSIDriver in it.
+ * Finds the workloads that run a driver, by looking for the driver's name in them. As a fallback, uses DaemonSets with
+ * a node-driver-registrar in the same file, then in the same target, provided that no other CSIDriver is there.
  */
 export function findDriverPlugins(
   object: KubernetesObject,

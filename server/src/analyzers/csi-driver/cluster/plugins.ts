@@ -8,7 +8,10 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 export interface Plugin {
   workload: Workload
   texts: PodTexts
-  /** What identifies the driver: an argument, a variable or a path on the node; for a registrar, its container. */
+  /**
+   * The YAML path of the argument, variable or host path that names the driver. For a registrar, the path of its
+   * container.
+   */
   path: Path
 }
 
@@ -48,7 +51,7 @@ const placedTexts = ({ containers, hostPaths }: PodTexts): PlacedText[] => [
   ...hostPaths,
 ]
 
-/** By the image of the node-driver-registrar, or by its flag. */
+/** Recognizes a node-driver-registrar by its image or by --kubelet-registration-path. */
 const isRegistrar = ({ image, texts }: Container): boolean =>
   image.includes('driver-registrar') || texts.some(({ text }) => text.includes('-kubelet-registration-path'))
 
@@ -56,5 +59,5 @@ const DIRECTORY = /\/(?:csi-)?plugins\/([a-z0-9][a-z0-9.-]*)(?:\/|$)/i
 
 const directoryIn = (text: string): string | undefined => DIRECTORY.exec(text)?.[1]
 
-/** The words of "--drivername=x", of "x" and of shell commands such as "exec driver --name x". */
+/** Splits a string into candidate driver names. Finds x in "--drivername=x", "x" and "exec driver --name x". */
 const namesIn = (text: string): string[] => text.split(/[\s="']/).filter(word => word !== '')

@@ -40,7 +40,10 @@ export const editing: Partial<Editing> = {
   hints,
 }
 
-/** For the end of a line: "tokens in secrets · pod info · not attached", "not mounted · mode Ephemeral". */
+/**
+ * Formats the result that is shown at the end of a line: "tokens in secrets · not attached · Ephemeral", "not mounted ·
+ * mode Ephemeral".
+ */
 function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'csi-driver') return explanation.reason().text
   const { outcome, reason } = explanation
@@ -59,7 +62,10 @@ function answer(explanation: ExplanationDraft): string {
 const hasTokens = (values: Record<string, PublishValue> = {}): boolean =>
   Object.values(values).some(value => typeof value === 'object')
 
-/** The mounts of the volumes in the files, by driver; for `cluster.memo`. Versions do not change the driver of a volume. */
+/**
+ * Groups all CSI mounts in the files by driver. A volume's driver does not depend on the Kubernetes version, so
+ * `cluster.memo` can cache the result.
+ */
 function mountsByDriver(cluster: ManifestCluster) {
   const driverMounts = cluster.workloads.flatMap(workload =>
     readPodStorage(workload).volumes.flatMap(({ source, name }) => {
@@ -88,7 +94,7 @@ function summary(object: KubernetesObject, context: CheckContext): string | unde
   return names.length > 0 ? `Used by ${joinShortList(names, 'and')}` : undefined
 }
 
-/** What an empty audience means, and which fields are dropped. */
+/** Returns inlay hints for empty audiences and for fields that kube-apiserver drops. */
 function hints(object: KubernetesObject, context: CheckContext): Hint[] {
   const { driver, cleared } = readDriverWithDefaults(object, context)
   return [
@@ -108,7 +114,7 @@ function hints(object: KubernetesObject, context: CheckContext): Hint[] {
   ]
 }
 
-/** The fields that are set, each with its value: "tokenRequests" (vault, sts · in secrets). */
+/** Builds the outline: each spec field that is set, with a summary of its value. */
 function outline(object: KubernetesObject, context: CheckContext): Outline[] {
   const resolvedDriver = readDriverWithDefaults(object, context)
   return [...resolvedDriver.driver.given].map((field): Outline => {

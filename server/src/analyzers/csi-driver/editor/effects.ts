@@ -3,7 +3,7 @@ import { joinShortList } from '../../quoting.ts'
 import type { DriverOf } from '../driver-of.ts'
 import { tokenLifetimeSeconds } from '../served.ts'
 
-/** The effect of each part of a CSIDriver when a volume is mounted, in the order of a mount. */
+/** A description of how one or more CSIDriver fields affect a mount. */
 export interface Effect {
   /** The fields that cause it. */
   fields: readonly string[]

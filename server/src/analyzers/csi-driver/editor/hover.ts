@@ -24,7 +24,7 @@ export function csiDriverHover(
   const [spec, field, index, inner] = relativePath
   if (spec !== 'spec' || typeof field !== 'string') return undefined
   if (field === 'tokenRequests' && typeof index === 'number') return tokenHover(object, index, inner, context)
-  // The schema describes listed values.
+  // Enum values get their hover from the schema.
   if (index !== undefined || (part === 'value' && field === 'fsGroupPolicy')) return undefined
   return fieldHover(object, field, context)
 }
@@ -61,7 +61,7 @@ function fieldHover(object: KubernetesObject, field: string, context: CheckConte
   )
 }
 
-/** The schema says which fields are immutable. */
+/** Returns advice on changing an immutable field. The schema's description already says that the field is immutable. */
 const formatChange = (field: string, version: Minor): string =>
   isImmutableDriverField(field, version) ? 'To change it, delete and recreate the object.' : ''
 

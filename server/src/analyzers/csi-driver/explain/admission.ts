@@ -30,6 +30,7 @@ export const NOTHING_TAKEN: Omit<AdmissionResult, 'stored'> = {
 
 type Validation = Versions['fieldValidation']
 
+/** Simulates creating the CSIDriver with the given kube-apiserver version, feature gates and field validation. */
 export function admitDriver(
   object: KubernetesObject,
   { apiserver, apiserverGates, fieldValidation }: Versions,

@@ -9,7 +9,10 @@ import { readDriverWithDefaults } from '../driver-of.ts'
 import type { MountFacts, Unresolved } from './facts.ts'
 import { mountFactsOfRequest } from './given.ts'
 
-/** The mount of a pod without any settings. Its volume is PVC-backed, unless the request or the driver needs an inline volume. */
+/**
+ * Builds mount facts for a query that names only a driver, assuming a default pod. The volume is PVC-backed unless the
+ * query or the driver requires an inline volume.
+ */
 export function assumeMountFacts(
   mount: Mount,
   drivers: ReadonlyMap<string, readonly KubernetesObject[]>,

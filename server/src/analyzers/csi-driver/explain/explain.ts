@@ -16,7 +16,10 @@ import { buildMountTrace } from './trace/trace.ts'
 import { buildMountReason, explainUnresolvedMount } from './trace/verdict.ts'
 import { buildMountVersionTable } from './versions.ts'
 
-/** Explains mounts, one at a time. A complete mount request is explained even without any CSIDriver. */
+/**
+ * Returns a function that explains a mount request. A request that fully specifies its volume is explained even if
+ * there is no CSIDriver.
+ */
 export function createMountExplainer(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
@@ -37,7 +40,10 @@ export function createMountExplainer(
 
 const isMountRequest = (request: Request): request is Mount => 'volume' in request
 
-/** One explanation for each CSIDriver of that name, or one if there is none. */
+/**
+ * Returns an explanation for each CSIDriver with the volume's driver name. Without a CSIDriver, returns one explanation
+ * that uses the defaults.
+ */
 function explanationsOf(
   facts: MountFacts,
   drivers: ReadonlyMap<string, readonly KubernetesObject[]>,
@@ -47,16 +53,16 @@ function explanationsOf(
 }
 
 function explanationOf(facts: MountFacts, object: KubernetesObject | undefined): ExplanationDraft {
-  const taken = object ? admitDriver(object, facts.versions) : { ...NOTHING_TAKEN, stored: undefined }
-  const mountPreview = taken.accepted ? previewMount(taken.stored, facts) : undefined
+  const admission = object ? admitDriver(object, facts.versions) : { ...NOTHING_TAKEN, stored: undefined }
+  const mountPreview = admission.accepted ? previewMount(admission.stored, facts) : undefined
   const table = buildMountVersionTable(object, facts)
-  const shown = { object, facts, taken, preview: mountPreview, table }
+  const shown = { object, facts, taken: admission, preview: mountPreview, table }
   return {
     kind: 'csi-driver',
     object: object ?? facts.volume.at?.object ?? missingDriver(),
     reason: () => buildMountReason(shown),
     outcome: {
-      ...toMountOutcome(taken, mountPreview, facts),
+      ...toMountOutcome(admission, mountPreview, facts),
       versions: table.map(({ apiserver, kubelet, says }) => ({ apiserver, kubelet, says })),
     },
     trace: () => buildMountTrace(shown),

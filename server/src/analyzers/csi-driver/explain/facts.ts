@@ -4,7 +4,7 @@ import type { Place } from '../../../yaml/path.ts'
 import type { SourceWords } from '../../source-words.ts'
 import type { Condition } from '../../truth.ts'
 
-/** A fact about a running driver, which no file shows: "the driver has VOLUME_MOUNT_GROUP". */
+/** Creates a condition on a runtime fact that no file shows: "the driver has VOLUME_MOUNT_GROUP". */
 export const createRuntimeCondition = (fact: string): Condition => ({ on: `whether ${fact}`, holds: () => fact })
 
 /** Everything except the CSIDriver that decides how a volume is mounted. undefined: unknown. */
@@ -62,7 +62,7 @@ export interface PlacedAt {
 /** Why a mount cannot be explained, and the place that causes it. */
 export interface Unresolved {
   problem(words: SourceWords): string
-  /** What the files lack: "PersistentVolumeClaim shop/data". Absent if they show that no CSI driver mounts the volume. */
+  /** The missing object: "PersistentVolumeClaim shop/data". Absent if the volume is known not to be a CSI volume. */
   missing?: string
   at?: PlacedAt
 }

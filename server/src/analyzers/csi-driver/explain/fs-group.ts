@@ -31,7 +31,10 @@ export type FsGroupReason =
 /** In this version and later, ReadWriteOncePod counts as ReadWriteOnce. */
 const COUNTS_ONCE_POD: Minor = 32
 
-/** supportsFSGroup of csi_mounter.go; without a CSIDriver the default policy applies. */
+/**
+ * Determines who applies the pod's fsGroup. Mirrors supportsFSGroup in csi_mounter.go. Without a CSIDriver, the default
+ * policy applies.
+ */
 export function resolveFsGroup(driver: StoredDriver | undefined, facts: MountFacts): FsGroup {
   const { pod, volume } = facts
   if (volume.isBlock) return { by: 'none', why: 'block', ...CERTAIN }
@@ -41,13 +44,18 @@ export function resolveFsGroup(driver: StoredDriver | undefined, facts: MountFac
   const why = byPolicy(driver?.fsGroupPolicy ?? 'ReadWriteOnceWithFSType', facts)
   const unlessFsType = why === 'no-fs-type' &&
     volume.dynamic &&
-    isOnce(facts) && [createRuntimeCondition('the external-provisioner sets an fsType')]
-  return { by: DOES.has(why) ? 'kubelet' : 'none', why, unlessDriver: capability, unlessFsType }
+    isReadWriteOnce(facts) && [createRuntimeCondition('the external-provisioner sets an fsType')]
+  return { by: KUBELET_APPLIES_REASONS.has(why) ? 'kubelet' : 'none', why, unlessDriver: capability, unlessFsType }
 }
 
 const CERTAIN = { unlessDriver: false, unlessFsType: false }
 
-const DOES: ReadonlySet<FsGroupReason> = new Set(['policy-file', 'inline', 'once', 'default-fs-type'])
+const KUBELET_APPLIES_REASONS: ReadonlySet<FsGroupReason> = new Set([
+  'policy-file',
+  'inline',
+  'once',
+  'default-fs-type',
+])
 
 function byPolicy(policy: string, facts: MountFacts): FsGroupReason {
   const { volume } = facts
@@ -56,10 +64,10 @@ function byPolicy(policy: string, facts: MountFacts): FsGroupReason {
   if (policy === 'File') return 'policy-file'
   if (volume.fsType === '') return volume.hasProvisionerFsType ? 'no-default-fs-type' : 'no-fs-type'
   if (volume.inline) return 'inline'
-  if (!isOnce(facts)) return 'not-once'
+  if (!isReadWriteOnce(facts)) return 'not-once'
   return volume.hasProvisionerFsType ? 'default-fs-type' : 'once'
 }
 
-const isOnce = ({ volume: { accessModes }, versions }: MountFacts): boolean =>
+const isReadWriteOnce = ({ volume: { accessModes }, versions }: MountFacts): boolean =>
   accessModes.includes('ReadWriteOnce') ||
   (versions.kubelet >= COUNTS_ONCE_POD && accessModes.includes('ReadWriteOncePod'))

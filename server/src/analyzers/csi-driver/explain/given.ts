@@ -20,7 +20,9 @@ export const mountFactsOfRequest = (mount: Mount, version: Minor, gates: Version
   capabilities: mount.driverCapabilities && new Set(mount.driverCapabilities),
 })
 
-/** The versions and feature gates of the request, or else those of the options. */
+/**
+ * Resolves the component versions and feature gates. The request's values take precedence over `version` and `gates`.
+ */
 export function resolveMountVersions(
   { cluster = {} }: Mount,
   version: Minor,

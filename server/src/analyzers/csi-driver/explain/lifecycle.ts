@@ -8,7 +8,10 @@ export interface Lifecycle {
   error: string | undefined
 }
 
-/** csi_plugin.go of the kubelet: without a CSIDriver only Persistent is supported; raw block volumes are not checked. */
+/**
+ * Checks whether the driver supports the volume's lifecycle mode. Mirrors the kubelet's csi_plugin.go: without a
+ * CSIDriver only Persistent is supported, and raw block volumes are not checked.
+ */
 export function checkVolumeLifecycle(driver: StoredDriver | undefined, { volume }: MountFacts): Lifecycle {
   const mode = volume.inline ? 'Ephemeral' : 'Persistent'
   if (volume.isBlock) return { mode, error: undefined }
@@ -39,6 +42,9 @@ export function resolveAttachment(driver: StoredDriver | undefined, facts: Mount
   return { volumeAttachment: isRequired, controllerPublish: publishes, why }
 }
 
-/** A driver reports its capabilities when it runs, so only the request can name them. */
+/**
+ * Checks whether the driver has a capability. Drivers report capabilities only at runtime, so the result is conditional
+ * unless the request lists them.
+ */
 export const evaluateDriverCapability = (capability: string, { capabilities }: MountFacts): Truth =>
   capabilities?.has(capability) ?? [createRuntimeCondition(`the driver has ${capability}`)]

@@ -9,24 +9,24 @@ import type { PublishKey } from './publish-parameters.ts'
 import { formatFsGroupReason, formatSeLinuxReason } from './reasons.ts'
 import type { SeLinux } from './selinux.ts'
 
-/** The public form of a preview. */
+/** Converts a mount preview to the public API's result type. */
 export function toMountOutcome(
-  taken: Omit<AdmissionResult, 'stored'>,
+  admission: Omit<AdmissionResult, 'stored'>,
   preview: Preview | undefined,
   facts: MountFacts,
 ): MountOutcome {
-  const { accepted, errors, dropped, warnings } = taken
+  const { accepted, errors, dropped, warnings } = admission
   const apiServer = { accepted, errors, dropped, warnings }
-  const dependsOn = taken.incomplete ? [FILLED_IN.on] : []
+  const dependsOn = admission.incomplete ? [FILLED_IN.on] : []
   if (!preview) return { apiServer, published: false, dependsOn }
   const { lifecycle, mounted } = preview
   if (!mounted) return { apiServer, lifecycleMode: lifecycle.mode, published: false, dependsOn, error: lifecycle.error }
-  dependsOn.push(...openReasons(mounted, facts))
+  dependsOn.push(...listUnknownFacts(mounted, facts))
   return { apiServer, lifecycleMode: lifecycle.mode, published: true, dependsOn, ...mountedOutcome(mounted) }
 }
 
-/** What the steps and parameters of a mount depend on, in their order. */
-function openReasons({ attachment, stage, fsGroup, selinux }: Mounted, { volume }: MountFacts): string[] {
+/** Lists the unknown facts that the mount depends on, in the order of the mount's steps. */
+function listUnknownFacts({ attachment, stage, fsGroup, selinux }: Mounted, { volume }: MountFacts): string[] {
   const { secret, dynamic } = volume
   const reasonsOf = (...truths: Truth[]) =>
     truths

@@ -35,7 +35,7 @@ export interface Mounted {
   republish: boolean | undefined
 }
 
-/** `driver`: as the API server stores it; undefined: there is no CSIDriver of that name. */
+/** Simulates mounting a volume. `driver` is the CSIDriver after defaulting, or undefined if there is none. */
 export function previewMount(driver: StoredDriver | undefined, facts: MountFacts): Preview {
   const lifecycle = checkVolumeLifecycle(driver, facts)
   if (lifecycle.error !== undefined) return { lifecycle, mounted: undefined }

@@ -40,7 +40,10 @@ export const POD_INFO_KEYS: readonly string[] = [
 /** The first kubelet that reads serviceAccountTokenInSecrets; it does not check the feature gate. */
 const READS_IN_SECRETS: Minor = 35
 
-/** Attributes, then pod info, then tokens: later ones overwrite earlier ones (csi_mounter.go, csi_block.go). */
+/**
+ * Builds volume_context and secrets for NodePublishVolume. Pod info and tokens overwrite the volume's own keys
+ * (csi_mounter.go, csi_block.go).
+ */
 export function buildPublishParameters(driver: StoredDriver | undefined, facts: MountFacts): PublishParameters {
   const { volume } = facts
   const context = new Map<string, PublishKey>()
@@ -50,16 +53,16 @@ export function buildPublishParameters(driver: StoredDriver | undefined, facts: 
   if (driver?.podInfoOnMount) for (const [key, value] of podInfo(facts)) put(context, { key, value, from: 'pod-info' })
   const tokens = tokensOf(driver, facts)
   if (tokens) {
-    const handed: PublishKey = { key: TOKENS_KEY, value: tokens.tokens, from: 'tokens' }
-    put(tokens.way === 'secrets' ? secrets : context, handed)
+    const publishKey: PublishKey = { key: TOKENS_KEY, value: tokens.tokens, from: 'tokens' }
+    put(tokens.way === 'secrets' ? secrets : context, publishKey)
   }
   const noTokens = tokens ? undefined : reasonOf(driver)
   return { volumeContext: [...context.values()], secrets: [...secrets.values()], tokens, noTokens }
 }
 
-function put(map: Map<string, PublishKey>, handed: PublishKey): void {
-  const before = map.get(handed.key)?.value
-  map.set(handed.key, typeof before === 'string' ? { ...handed, replaces: before } : handed)
+function put(map: Map<string, PublishKey>, publishKey: PublishKey): void {
+  const before = map.get(publishKey.key)?.value
+  map.set(publishKey.key, typeof before === 'string' ? { ...publishKey, replaces: before } : publishKey)
 }
 
 const podInfo = ({ pod, volume }: MountFacts): [string, string][] => [

@@ -8,7 +8,10 @@ import type { SourceWords } from '../../source-words.ts'
 import { findDefaultFsType } from '../cluster/default-fs-type.ts'
 import type { PlacedAt, Unresolved, VolumeFacts } from './facts.ts'
 
-/** A PVC-backed volume: the PersistentVolume bound to the claim, or what its class creates. `at`: in the pod. */
+/**
+ * Resolves a PVC-backed volume to its bound PersistentVolume or, as a fallback, to the volume that its StorageClass
+ * would provision. `at` is the volume's location in the pod.
+ */
 export function resolveClaimedVolume(
   volume: ClaimedVolume,
   pod: { namespace: string; name: string },
@@ -42,7 +45,7 @@ export function resolveClaimedVolume(
       missing: `the PersistentVolume or StorageClass of ${quoteIfNeeded(claim)}`,
       at: claimAt,
     }
-  return withDefaultFsType(madeFacts(volume, spec, storageClass), cluster)
+  return withDefaultFsType(provisionedFacts(volume, spec, storageClass), cluster)
 }
 
 /** The external-provisioner sets its default fsType on a file system volume whose class has none. */
@@ -76,12 +79,16 @@ function boundFacts({ name, readOnly }: ClaimedVolume, bound: PersistentVolume):
   }
 }
 
-/** Parameters that the external-provisioner does not pass on (pkg/controller/controller.go), with their old names. */
+/**
+ * Recognizes StorageClass parameters that the external-provisioner consumes itself, including their deprecated names
+ * (pkg/controller/controller.go).
+ */
 const isFsType = (key: string): boolean => key === 'csi.storage.k8s.io/fstype' || key.toLowerCase() === 'fstype'
 const isSecret = (key: string): boolean =>
   key === 'csi.storage.k8s.io/node-publish-secret-name' || key === 'csiNodePublishSecretName'
 
-function madeFacts({ name, readOnly }: ClaimedVolume, spec: ClaimSpec, storageClass: StorageClass): VolumeFacts {
+/** Describes the volume that the StorageClass would provision for the claim. */
+function provisionedFacts({ name, readOnly }: ClaimedVolume, spec: ClaimSpec, storageClass: StorageClass): VolumeFacts {
   const parameter = (is: (key: string) => boolean) => [...storageClass.parameters].find(([key]) => is(key))?.[1] ?? ''
   const secret = parameter(isSecret)
   return {

@@ -13,7 +13,10 @@ import type { MountFacts, PlacedAt, PodFacts, Unresolved, VolumeFacts } from './
 import { resolveMountVersions } from './given.ts'
 import { resolveClaimedVolume } from './resolve-claim.ts'
 
-/** Finds the pod and the volume of a mount in the files; what is not there stays unknown. */
+/**
+ * Looks up a mount's pod and volume in the files. Returns `Unresolved` if an object is missing or the volume is not a
+ * CSI volume.
+ */
 export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainContext): MountFacts | Unresolved {
   const { namespace, name } = mount.pod
   const pod = findWorkloadOfPod(cluster.workloadsIn(namespace), name)
@@ -37,7 +40,10 @@ export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainC
   }
 }
 
-/** The name of a workload's pod: the first one for a StatefulSet, a placeholder for others, as theirs are generated. */
+/**
+ * Returns the name of a StatefulSet's first pod. Other workloads get a placeholder, because their pod names are
+ * generated.
+ */
 function podOf({ kind, name, object }: Workload): string {
   if (kind !== 'StatefulSet') return '<pod name>'
   const ordinals = createReader(object.root, object.path).struct('spec')?.struct('ordinals')

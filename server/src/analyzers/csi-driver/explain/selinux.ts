@@ -22,7 +22,10 @@ export type SeLinuxReason =
   | 'recursive'
   | 'access-modes'
 
-/** GetMountSELinuxSupport of pkg/volume/util/selinux.go and what the kubelet adds (KEP-1710). */
+/**
+ * Determines the SELinux mount option. Mirrors GetMountSELinuxSupport (pkg/volume/util/selinux.go) and the kubelet's
+ * additional checks (KEP-1710).
+ */
 export function resolveSeLinuxMount(driver: StoredDriver | undefined, facts: MountFacts): SeLinux {
   const why = reasonOf(driver, facts)
   if (why !== 'mounted') return { option: undefined, why }
@@ -44,6 +47,6 @@ function reasonOf(driver: StoredDriver | undefined, { pod, volume, versions, sel
   return selinux === undefined ? 'node-unknown' : 'mounted'
 }
 
-/** Role and type are those of container files, user and level those of the pod. */
+/** Builds the SELinux file label from the pod's user and level, and the standard role and type for container files. */
 const labelOf = (options: ReadonlyMap<string, string>): string =>
   `${options.get('user') || 'system_u'}:object_r:container_file_t:${options.get('level') || 's0'}`

@@ -4,7 +4,7 @@ import { type AdmissionResult, admitDriver } from './admission.ts'
 import type { MountFacts } from './facts.ts'
 import { previewMount } from './preview.ts'
 
-/** What is different in a mount with these versions of API server and kubelet. */
+/** The version-specific result of a mount, for a range of API server and kubelet versions. */
 export interface VersionRow {
   /** "1.35-1.37" */
   apiserver: string
@@ -16,7 +16,10 @@ export interface VersionRow {
 /** How many minor versions a kubelet can be older than its API server. */
 const SKEW = 3
 
-/** Empty if the answer is the same for all supported versions. `object`: the CSIDriver. */
+/**
+ * Tabulates the mount's result for all supported pairs of API server and kubelet versions, merging adjacent versions
+ * that agree. Empty if all versions agree. `object` is the CSIDriver.
+ */
 export function buildMountVersionTable(object: KubernetesObject | undefined, facts: MountFacts): VersionRow[] {
   const answers = answersOf(object, facts)
   const says = (apiserver: Minor, kubelet: Minor): string => answers.get(apiserver)?.get(kubelet) ?? ''
@@ -29,7 +32,7 @@ export function buildMountVersionTable(object: KubernetesObject | undefined, fac
       .map(kubelet => ({ from: Math.max(kubelet.from, lowest), to: Math.min(kubelet.to, server.to) }))
       .filter(({ from, to }) => from <= to)
       .map(kubelet => ({ kubelet, says: says(server.to, kubelet.from) }))
-    return joined(cells).map(cell => ({
+    return mergeAdjacentCells(cells).map(cell => ({
       apiserver: formatVersions(server),
       kubelet: formatVersions(cell.kubelet),
       says: cell.says,
@@ -37,15 +40,18 @@ export function buildMountVersionTable(object: KubernetesObject | undefined, fac
   })
 }
 
-/** By API server and kubelet, without the aspects that are the same for all versions. */
+/**
+ * Returns summaries of the mount, keyed by API server version and then kubelet version. Aspects that never vary are
+ * omitted.
+ */
 function answersOf(object: KubernetesObject | undefined, facts: MountFacts): Map<Minor, Map<Minor, string>> {
   const cells = minors(OLDEST, NEWEST).flatMap(apiserver => {
     const versions = { ...facts.versions, apiserver }
-    const taken = object && admitDriver(object, versions)
+    const admission = object && admitDriver(object, versions)
     return minors(OLDEST, apiserver).map(kubelet => ({
       apiserver,
       kubelet,
-      aspects: aspectsOf(taken, { ...facts, versions: { ...versions, kubelet } }),
+      aspects: aspectsOf(admission, { ...facts, versions: { ...versions, kubelet } }),
     }))
   })
   const first = cells[0]?.aspects ?? []
@@ -59,12 +65,15 @@ function answersOf(object: KubernetesObject | undefined, facts: MountFacts): Map
   return answers
 }
 
-/** The aspects that are compared between versions; always the same number. */
-function aspectsOf(taken: AdmissionResult | undefined, facts: MountFacts): string[] {
-  const names = (taken?.dropped ?? []).map(path => path.replace('spec.', '')).sort()
+/**
+ * Describes the aspects of a mount that can vary by version. The array has a fixed length, so results can be compared
+ * by position.
+ */
+function aspectsOf(admission: AdmissionResult | undefined, facts: MountFacts): string[] {
+  const names = (admission?.dropped ?? []).map(path => path.replace('spec.', '')).sort()
   const dropped = names.length > 0 ? `${names.join(', ')} ${names.length > 1 ? 'are' : 'is'} dropped` : ''
-  const api = taken?.accepted === false ? 'the CSIDriver is rejected' : dropped
-  const mounted = taken?.accepted === false ? undefined : previewMount(taken?.stored, facts).mounted
+  const api = admission?.accepted === false ? 'the CSIDriver is rejected' : dropped
+  const mounted = admission?.accepted === false ? undefined : previewMount(admission?.stored, facts).mounted
   if (!mounted) return [api, 'not mounted', '', '', '']
   const { tokens } = mounted.handover
   return [
@@ -89,7 +98,9 @@ function spans(isSame: (a: Minor, b: Minor) => boolean): VersionRange[] {
   return ranges
 }
 
-function joined(cells: readonly { kubelet: VersionRange; says: string }[]): { kubelet: VersionRange; says: string }[] {
+function mergeAdjacentCells(
+  cells: readonly { kubelet: VersionRange; says: string }[],
+): { kubelet: VersionRange; says: string }[] {
   const mergedCells: { kubelet: VersionRange; says: string }[] = []
   for (const { kubelet, says } of cells) {
     const last = mergedCells.at(-1)

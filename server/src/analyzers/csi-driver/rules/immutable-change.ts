@@ -41,7 +41,7 @@ export default defineRule<DriverRuleContext>()({
       if (error.fault !== 'changed' || !old) continue
       const { field, before, at } = error
       const since = SINCE[field]
-      const fixes = [{ title: `Keep ${field} as it was`, changes: [asBefore(field, driver, old)] }]
+      const fixes = [{ title: `Keep ${field} as it was`, changes: [restoreField(field, driver, old)] }]
       const data = { field, before, since: since ?? '' }
       report(since ? 'sometime' : 'changed', at, data, { fixes, apiServer: fieldErrorToVerdict(error) })
     }
@@ -53,8 +53,8 @@ const SINCE: Partial<Record<ImmutableField, string>> = {
   fsGroupPolicy: formatMinor(MUTABLE_SINCE),
 }
 
-/** A field that was unset before is removed again. */
-function asBefore(field: ImmutableField, driver: CsiDriver, old: CsiDriver): Change {
+/** Returns the change that restores a field's old value, or removes the field if it was unset. */
+function restoreField(field: ImmutableField, driver: CsiDriver, old: CsiDriver): Change {
   const path = driverFieldPath(driver, field)
   const value = old[field]
   if (value === undefined || !old.given.has(field)) return { op: 'remove', path }

@@ -74,7 +74,10 @@ export default defineRule<DriverRuleContext>()({
   },
 })
 
-/** Only an explicit entry: "*" has its own rule. */
+/**
+ * Checks whether the rule explicitly allows creating service account tokens. The resource "*" is reported by another
+ * lint rule.
+ */
 const makesTokens = ({ apiGroups, resources, verbs }: AccessRule): boolean =>
   resources.includes('serviceaccounts/token') &&
   (apiGroups.includes('') || apiGroups.includes('*')) &&

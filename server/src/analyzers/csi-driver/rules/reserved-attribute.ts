@@ -62,11 +62,17 @@ export default defineRule<DriverRuleContext>()({
   },
 })
 
-/** Drivers copy keys of the external-provisioner, such as csi.storage.k8s.io/pvc/name, to the volumes that they create. */
+/**
+ * Checks whether only the kubelet should set the attribute. For PersistentVolumes the prefix is not enough, because
+ * drivers legitimately copy provisioner keys such as csi.storage.k8s.io/pvc/name.
+ */
 const isReserved = (key: string, { by }: DriverUse): boolean =>
   by === 'inline' ? key.startsWith(OWN_KEYS) : WRITTEN.has(key)
 
-/** undefined: a template decides. */
+/**
+ * Determines whether the kubelet overwrites the attribute ('lost') or passes it to the driver unchecked. Returns
+ * undefined if that depends on a template.
+ */
 function messageFor(key: string, driver: CsiDriver, kept: CsiDriver): 'lost' | 'forged' | 'forgedAlways' | undefined {
   if (key === TOKENS_KEY) {
     if (kept.incomplete) return undefined

@@ -68,5 +68,5 @@ const VARIABLE = /\$\w+/g
 /** Charts often assign the Kubernetes version to a variable first. */
 const ASSIGNMENT = /^\{\{-?\s*(\$\w+)\s*:?=/
 
-/** The constraint is between the last two quotes. */
+/** Captures the quoted constraint after semverCompare. */
 const CONSTRAINT = /semverCompare\s+["`]([^"`\n]{1,100})/g

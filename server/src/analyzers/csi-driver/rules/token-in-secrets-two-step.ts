@@ -36,7 +36,9 @@ export default defineRule<DriverRuleContext>()({
     if (!clusterContext || findFieldTemplateGuards(context, FIELD).length > 0) return
     const plugins = findDriverPlugins(object, clusterContext, areTogether).filter(
       ({ workload }) =>
-        workload.kind === 'DaemonSet' && areTogether(object, workload.object) && arrives(workload, context),
+        workload.kind === 'DaemonSet' &&
+        areTogether(object, workload.object) &&
+        canRollOutWithChange(workload, context),
     )
     // Charts often have a second DaemonSet for Windows, which few clusters run.
     const plugin = plugins.find(({ workload }) => !isForWindows(workload)) ?? plugins[0]
@@ -52,10 +54,11 @@ export default defineRule<DriverRuleContext>()({
 })
 
 /**
- * False if there is a baseline and no node runs an older driver: the pods do not change, or are the first ones. For other
- * files there may be no baseline.
+ * Checks whether this change may roll out the DaemonSet while nodes still run an older driver. False if the baseline
+ * shows a first install or an unchanged pod template. A DaemonSet in another file may just lack a baseline, so it
+ * counts as changing.
  */
-function arrives({ object }: Workload, { before, serving, object: driver }: DriverRuleContext): boolean {
+function canRollOutWithChange({ object }: Workload, { before, serving, object: driver }: DriverRuleContext): boolean {
   if (!before) return true
   if (!serving.old) return false
   const old = before(object)

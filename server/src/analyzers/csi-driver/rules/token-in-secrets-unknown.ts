@@ -61,14 +61,17 @@ export default defineRule<DriverRuleContext>()({
     const at = atValue([...chart.object.path, 'kubeVersion'])
     const related = [{ at, object: chart.object, message: 'The versions that the chart supports.' }]
     const data = { chart: quoteIfNeeded(name), kubeVersion: quoteIfNeeded(kubeVersion), oldest: formatMinor(oldest) }
-    report('chart', atKey(path), data, { severity: 'warning', related, fixes: guards(object, path) })
+    report('chart', atKey(path), data, { severity: 'warning', related, fixes: versionGuardFixes(object, path) })
   },
 })
 
 /** Versions without the field. */
 const BEFORE: readonly Minor[] = Array.from({ length: 35 - OLDEST }, (_, i) => OLDEST + i)
 
-/** The cluster version decides, or a chart value that leaves out this field but keeps the tokens. */
+/**
+ * Checks whether a template condition guards the field: a check of the Kubernetes version, or a chart value that does
+ * not also guard tokenRequests.
+ */
 function isGuarded(context: DriverRuleContext): boolean {
   const shared = findFieldTemplateGuards(context, 'tokenRequests')
   return findFieldTemplateGuards(context, FIELD).some(
@@ -76,8 +79,11 @@ function isGuarded(context: DriverRuleContext): boolean {
   )
 }
 
-/** Adds template lines around the field, unless it shares its lines with others in a flow mapping. */
-function guards({ document }: KubernetesObject, path: Path): FixPlan[] {
+/**
+ * Returns a fix that wraps the field in a semverCompare condition. Empty if the field shares its line with other
+ * content, as in a flow mapping.
+ */
+function versionGuardFixes({ document }: KubernetesObject, path: Path): FixPlan[] {
   const { text, root } = document
   const { start, end } = createNodeLocator(root).spanOf(atEntry(path))
   const lineStart = text.lastIndexOf('\n', start - 1) + 1
@@ -100,5 +106,5 @@ function guards({ document }: KubernetesObject, path: Path): FixPlan[] {
   ]
 }
 
-/** Only spaces before it, and at most a comment after it. */
+/** Checks that a field has only indentation before it and at most a comment after it. */
 const isAlone = (before: string, after: string): boolean => before.trim() === '' && /^[ \t]*(?:#.*)?$/.test(after)

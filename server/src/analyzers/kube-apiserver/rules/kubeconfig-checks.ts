@@ -6,7 +6,7 @@ import type { ServerContext } from '../review.ts'
 
 const HEADER = { apiVersion: 'v1', kind: 'Config' }
 
-/** Fields in base64, and the end of the first line of the PEM block in each. */
+/** The fields with a base64 "-data" variant, and the PEM block type that each must contain. */
 const DATA = [
   ['cluster', 'certificate-authority', 'CERTIFICATE'],
   ['user', 'client-certificate', 'CERTIFICATE'],

@@ -55,7 +55,7 @@ export default defineRule<ServerContext>()({
     } else if (mount.source === 'none') {
       if (!server.incomplete) report('volume', atEntry(mount.path), {}, { severity: 'error' })
     } else if (mount.readOnly) {
-      // An unknown mount may be nearer to the log.
+      // An unknown mount with a longer path may take precedence.
       if (server.incomplete && !isExactMountPath(added.path, mount)) return
       const changes = [{ op: 'remove' as const, path: [...mount.path, 'readOnly'] }]
       const fixes = mount.isOwn ? [] : [{ title: 'Remove readOnly', changes }]

@@ -5,7 +5,7 @@ import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
 import { flagValueOrDefault, isServerFlagSet, resolveFileFlag, type ServerContext } from '../review.ts'
 import { setFlagFixes } from '../setup.ts'
 
-/** Since this version, maxsize 0 means that a log file is never replaced. */
+/** In this version and later, maxsize 0 disables rotation. */
 const ZERO_IS_UNLIMITED = minorOfVersion('1.36')
 
 const fillsDisk = defineCheck<ServerContext>()({
@@ -16,7 +16,7 @@ const fillsDisk = defineCheck<ServerContext>()({
   check(context, { version, report }) {
     const { server } = context
     const log = resolveFileFlag(context, 'audit-log-path')
-    // A flag that is not readable may limit it.
+    // An unknown or invalid flag may have been meant to set a limit.
     if (!log || server.incomplete || context.flags.bad.length > 0) return
     const isZero = (name: string) => Number(flagValueOrDefault(context, name, version)) === 0
     const size = context.flags.given.get('audit-log-maxsize')

@@ -3,7 +3,7 @@ import type { ServerContext } from '../review.ts'
 
 const VERDICT = { type: 'Invalid', path: '', stage: 'validation', fatal: true } as const
 
-/** For a rule whose errors all keep kube-apiserver from starting. */
+/** Wraps a rule so that each of its errors is marked as preventing kube-apiserver from starting. */
 export const withFatalErrors = (rule: Rule<ServerContext>): Rule<ServerContext> => ({
   ...rule,
   run: (...given) =>

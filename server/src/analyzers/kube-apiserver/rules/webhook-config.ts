@@ -38,7 +38,12 @@ const connection = defineCheck<ServerContext>()({
     if (!cluster) {
       const [owner, key, part] = context ? [context, 'cluster', 'cluster'] : [root, 'current-context', 'context']
       const at = owner.given(key) ? atEntry([...owner.path, key]) : atKey(context?.path ?? [...root.path, 'contexts'])
-      return report('name', at, { key, part }, { fixes: useOnly(listKubeconfigEntries(root, part), owner, key) })
+      return report(
+        'name',
+        at,
+        { key, part },
+        { fixes: selectOnlyEntryFixes(listKubeconfigEntries(root, part), owner, key) },
+      )
     }
     const server = cluster.text('server')
     if (server === '' || (!server.includes('://') && /\/./.test(server)) || INVALID_PORT.test(server))
@@ -65,7 +70,7 @@ const connection = defineCheck<ServerContext>()({
   },
 })
 
-/** kube-apiserver 1.34 was started with each of these mistakes. */
+/** Each of these startup failures was verified with kube-apiserver 1.34. */
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/webhook-config',
   severity: 'error',
@@ -82,7 +87,7 @@ export default defineRule<ServerContext>()({
 
 const has = (owner: StructReader, key: string): boolean => owner.text(key) + owner.text(`${key}-data`) !== ''
 
-function useOnly([only, ...others]: readonly StructReader[], owner: StructReader, key: string): FixPlan[] {
+function selectOnlyEntryFixes([only, ...others]: readonly StructReader[], owner: StructReader, key: string): FixPlan[] {
   if (!only || others.length > 0) return []
   const value = only.text('name')
   const change = owner.given(key)

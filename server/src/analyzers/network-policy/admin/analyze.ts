@@ -28,7 +28,10 @@ import { adminKindOf } from './schema.ts'
 
 const VALIDATORS = { ClusterNetworkPolicy, AdminNetworkPolicy, BaselineAdminNetworkPolicy }
 
-/** All errors of kubectl and kube-apiserver. The CRDs do not check the content of selectors. */
+/**
+ * Returns all errors that kubectl and kube-apiserver report for an admin policy. The CRDs do not validate the content
+ * of selectors.
+ */
 export function analyzeAdminPolicy(object: KubernetesObject, { version }: CheckContext): Finding[] {
   const kind = adminKindOf(object)
   const schema = schemaOfKind('network-policy', version, kind)
@@ -41,7 +44,7 @@ export function analyzeAdminPolicy(object: KubernetesObject, { version }: CheckC
     ...constraintFindings(object, schema, RULES),
   ]
   return [
-    ...typeHeaderFindings(object, { apiVersion: meantVersion(object), kinds: [kind], former: {} }),
+    ...typeHeaderFindings(object, { apiVersion: intendedApiVersion(object), kinds: [kind], former: {} }),
     ...structure
       .flatMap(problem => structureFindings(object, problem, schema, findMisplacedAdminKey))
       .map(finding => withPortFix(object, finding)),
@@ -49,16 +52,17 @@ export function analyzeAdminPolicy(object: KubernetesObject, { version }: CheckC
   ]
 }
 
-/** The fix for a wrong group keeps the version, if the kind has it. */
-function meantVersion(object: KubernetesObject): string {
+/** Returns the intended apiVersion. The written version is kept if the kind has it, even if the API group is wrong. */
+function intendedApiVersion(object: KubernetesObject): string {
   const knownVersions = API_VERSIONS[adminKindOf(object)]
   const writtenVersion = object.apiVersion?.split('/').at(-1)
   return knownVersions.find(known => known.endsWith(`/${writtenVersion}`)) ?? knownVersions[0]
 }
 
-/** This version has stricter validations. */
-export const isBetaAdminPolicy = (object: KubernetesObject): boolean => meantVersion(object).endsWith('/v1beta1')
+/** Checks whether the policy uses v1beta1, which has stricter validation. */
+export const isBetaAdminPolicy = (object: KubernetesObject): boolean => intendedApiVersion(object).endsWith('/v1beta1')
 
+/** Validates a CIDR in `networks`. Only v1beta1 rejects host bits. */
 function checkNetwork(part: Part, text: string): Finding | false {
   const cidr = parseCidr(text)
   if (!cidr?.strict || cidr.mapped)
@@ -83,7 +87,7 @@ const DOMAIN = /^(?:\*\.)?(?:[a-zA-Z\d](?:[-\w]*[a-zA-Z\d])?\.)+[a-zA-Z\d](?:[-\
 /** Before v1beta1, the pattern of the CRDs has "A-z", which also contains characters such as "_". */
 const ALPHA_DOMAIN = /^(?:\*\.)?(?:[A-z\d](?:[-\w]*[a-zA-Z\d])?\.)+[A-z\d](?:[-\w]*[a-zA-Z\d])?\.?$/
 
-/** By the last two steps of a path, with "[]" for an item. */
+/** Custom validations, keyed by the last two segments of the field path. "[]" stands for a list index. */
 const CHECKS = new Map<string, (part: Part, text: string) => Finding | false>(
   Object.entries({
     'metadata.name': (part, name) => {

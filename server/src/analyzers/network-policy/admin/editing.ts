@@ -9,7 +9,7 @@ import type { SelectorPlace } from '../editor/values/selectable-objects.ts'
 import { CIDRS, suggestMatchLabelsKeys, suggestSelectorValues } from '../editor/values/values.ts'
 import { createClusterContext } from '../policy-context.ts'
 
-/** snippets/network-policy.json has the same one. */
+/** Duplicated in snippets/network-policy.json. */
 const ADMIN_TEMPLATE: Template = {
   label: 'ClusterNetworkPolicy, protect a namespace',
   documentation: 'Blocks traffic from pods in other namespaces, whatever NetworkPolicies allow.',

@@ -1,4 +1,4 @@
-/** Advice for what is written as in a NetworkPolicy, or as in the other version. */
+/** Returns advice for an unknown key that follows the syntax of a NetworkPolicy or of another API version. */
 import { canDifferFromText, type KubernetesObject } from '../../../objects/object.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import type { Change, FixPlan, Json } from '../../../yaml/change.ts'
@@ -13,15 +13,15 @@ import { findMisplacedInSelector, isFieldUnset, jsonAtPath } from '../validate/m
 export const findMisplacedAdminKey: FindMisplaced = (object, path) => {
   const key = String(path.at(-1))
   const parent = String(path.slice(0, -1).findLast(step => typeof step === 'string'))
-  if (/^(?:namespaces|nodes|\w+Selector)$/.test(parent)) return inLabelSelector(object, path, key)
-  if (/^(?:subject|from|to)$/.test(parent)) return inPeer(object, path, key)
+  if (/^(?:namespaces|nodes|\w+Selector)$/.test(parent)) return findMisplacedInLabelSelector(object, path, key)
+  if (/^(?:subject|from|to)$/.test(parent)) return findMisplacedInPeer(object, path, key)
   if (!/^(?:in|e)gress$/.test(parent)) return undefined
   const dropped = 'Other clients drop it, so the rule matches all ports.'
   if (key === 'protocols') return { advice: `${dropped} Use "ports".`, fixes: [] }
-  return key === 'ports' ? { advice: `${dropped} Use "protocols".`, fixes: toProtocols(object, path) } : undefined
+  return key === 'ports' ? { advice: `${dropped} Use "protocols".`, fixes: planProtocolsFix(object, path) } : undefined
 }
 
-function inLabelSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+function findMisplacedInLabelSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
   const isRemoved = key === 'sameLabels' || key === 'notSameLabels'
   const misplaced = isRemoved
     ? { advice: 'It was removed from the API.', fixes: [] }
@@ -29,7 +29,8 @@ function inLabelSelector(object: KubernetesObject, path: Path, key: string): Mis
   return misplaced && { ...misplaced, advice: `Other clients drop it, so this selects more. ${misplaced.advice}` }
 }
 
-function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+/** Returns advice and fixes for a NetworkPolicy key, such as podSelector, in an admin policy's subject or peer. */
+function findMisplacedInPeer(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
   if (key === 'ipBlock' || key === 'networks')
     return { advice: 'Only egress rules can match addresses, with "networks".', fixes: [] }
   if (key !== 'namespaceSelector' && key !== 'podSelector') return undefined
@@ -59,7 +60,8 @@ function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | 
   return { advice: 'It belongs in "pods".', fixes: has('namespaces') || canDifferFromText(object) ? [] : [fix] }
 }
 
-function toProtocols(object: KubernetesObject, path: Path): FixPlan[] {
+/** Plans the fix that converts a `ports` list to `protocols`. There is no fix unless every item can be converted. */
+function planProtocolsFix(object: KubernetesObject, path: Path): FixPlan[] {
   const list = deref(nodeAt(object.root, path))
   if (list?.type !== 'sequence' || canDifferFromText(object) || !isFieldUnset(object, path, 'protocols')) return []
   const items = list.items.map(({ value }) => toProtocol(value))
@@ -75,7 +77,7 @@ function toProtocols(object: KubernetesObject, path: Path): FixPlan[] {
   ]
 }
 
-/** From a port of v1alpha1 or of a NetworkPolicy. */
+/** Converts a v1alpha1 or NetworkPolicy port to an item of `protocols`. */
 function toProtocol(node: Node): Json | undefined {
   const item = createReader(node, [])
   if (item.given('namedPort')) return { destinationNamedPort: item.text('namedPort') }

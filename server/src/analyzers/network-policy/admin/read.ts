@@ -51,7 +51,10 @@ export function readAdminPolicy({ root, path, kind, document }: KubernetesObject
   }
 }
 
-/** Without a namespaceSelector, `pods` means those of all namespaces. */
+/**
+ * Reads the `pods` or `namespaces` field of a subject or peer. Without a namespaceSelector, `pods` selects in all
+ * namespaces.
+ */
 function readPods(reader: StructReader): Record<'podSelector' | 'namespaceSelector', LabelSelector> | undefined {
   const [pods, namespaces] = [reader.struct('pods'), reader.struct('namespaces')]
   const written = pods ?? namespaces
@@ -82,7 +85,7 @@ function readRule(reader: StructReader, direction: Direction, index: number, nod
   }
 }
 
-/** One for each network and each name. */
+/** Reads one item of `from` or `to`. Each network and each domain name becomes a separate peer. */
 function readPeers(reader: StructReader, index: number, action: Action | undefined, nodes: Nodes): Peer[] {
   const at = (key: string, i: number) => ({ index, path: [...reader.path, key, i] })
   const [pods, ofNodes] = [readPods(reader), reader.struct('nodes')]
@@ -111,7 +114,7 @@ function nodesTarget(selector: LabelSelector, nodes: Nodes): NonNullable<Peer['t
   return { type: 'nodes', selector, addresses: isKnown ? selected.flatMap(node => node.addresses) : undefined }
 }
 
-/** An item of `protocols`. */
+/** Reads an item of `protocols`. */
 function readProtocol(item: StructReader, index: number): PolicyPort {
   const key = ['tcp', 'udp', 'sctp'].find(protocol => item.given(protocol))
   if (key === undefined) return namedPort(item, 'destinationNamedPort', index)
@@ -123,7 +126,7 @@ function readProtocol(item: StructReader, index: number): PolicyPort {
   return { index, path: item.path, protocol: key.toUpperCase(), port, endPort, incomplete }
 }
 
-/** An item of `ports`. */
+/** Reads an item of `ports`. */
 function readPort(item: StructReader, index: number): PolicyPort {
   const reader = item.struct('portNumber') ?? item.struct('portRange')
   if (!reader) return namedPort(item, 'namedPort', index)
@@ -132,7 +135,7 @@ function readPort(item: StructReader, index: number): PolicyPort {
   return { index, path: reader.path, protocol, port, endPort, incomplete: reader.incomplete() }
 }
 
-/** It has the protocol of the container's port. */
+/** Reads a named port. It matches whichever protocol the container port has. */
 function namedPort(item: StructReader, key: string, index: number): PolicyPort {
   const port = item.text(key)
   const { path } = item

@@ -1,4 +1,7 @@
-/** The experimental channel of kubernetes-sigs/network-policy-api: v0.2.0, and v0.1.8 for the two older kinds. */
+/**
+ * The schemas of the admin policies. They follow the experimental channel of kubernetes-sigs/network-policy-api:
+ * v0.2.0, and v0.1.8 for the two older kinds.
+ */
 
 import { API_VERSIONS } from '../../../cluster/network-policy-kinds.ts'
 import { labelSelectorSchema, selectorRequirement } from '../../../objects/label-selector-schema.ts'
@@ -52,7 +55,7 @@ const portsOf = (protocol: string) =>
 
 /** v1beta1 has the same fields. */
 const V1ALPHA2 = {
-  /** Of rules, peers and ports. */
+  /** The limit for lists of rules, peers and ports. */
   maxItems: 25,
   requiredInPods: ['podSelector'],
   portsKey: 'protocols',
@@ -124,7 +127,7 @@ const VARIANTS = {
 
 export type AdminKind = keyof typeof VARIANTS
 
-/** For an object whose API is "admin". */
+/** Narrows the type of `kind`. The caller must know that the object is an admin policy. */
 export const adminKindOf = ({ kind }: KubernetesObject): AdminKind => kind as AdminKind
 
 const podFields = ({ requiredInPods }: Variant): Fields => ({
@@ -147,7 +150,8 @@ const ADDRESS_FIELDS: Fields = {
   nodes: selector('The addresses of the Nodes with these labels. {} selects all Nodes. Experimental channel only.'),
 }
 
-function rulesOf(variant: Variant, side: 'from' | 'to', peer: Schema): Schema {
+/** Builds the schema of `ingress` (side "from") or `egress` (side "to"). */
+function buildRulesSchema(variant: Variant, side: 'from' | 'to', peer: Schema): Schema {
   const { maxItems, portsKey, port, actions } = variant
   const nonEmptyList = (description: string, item: Schema) =>
     withConstraints({ bounds: [1, maxItems] }, listSchema(description, item))
@@ -181,8 +185,8 @@ function schemaFor(kind: AdminKind, variant: Variant): Schema {
         'The pods that the policy applies to: either "namespaces" or "pods". It does not isolate them.',
         pods,
       ),
-      ingress: rulesOf(variant, 'from', source),
-      egress: rulesOf(variant, 'to', destination),
+      ingress: buildRulesSchema(variant, 'from', source),
+      egress: buildRulesSchema(variant, 'to', destination),
     }),
     status: setByServer(anyStructSchema('The conditions of the policy; set by the network plugin.')),
   })

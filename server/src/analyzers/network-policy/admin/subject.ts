@@ -3,7 +3,7 @@ import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { createPeer, type NetworkPolicy, type Peer } from '../model.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
-/** The checked policy as the evaluator has it; undefined if a part of it is unknown. */
+/** Finds the policy under check in the evaluator's index. Returns undefined if part of the policy is unknown. */
 export const findCheckedPolicy = (context: PolicyContext): IndexedPolicy | undefined =>
   context.policy.incomplete || !isFinalObject(context.object)
     ? undefined

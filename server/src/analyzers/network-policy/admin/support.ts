@@ -13,7 +13,7 @@ import samePriority from './rules/same-priority.ts'
 import unusable from './rules/unusable.ts'
 import { adminKindOf, adminSchemas } from './schema.ts'
 
-/** The rules for these kinds. Those in rules/index.ts only get NetworkPolicies. */
+/** The lint rules for admin policies. The rules in rules/index.ts only run on NetworkPolicies. */
 const rules = [ruleCovered, samePriority, unusable, defineRule<PolicyContext>()({ ...dnsBlocked, checks: [dnsDenied] })]
 
 /** ClusterNetworkPolicy, AdminNetworkPolicy and BaselineAdminNetworkPolicy. */

@@ -1,4 +1,7 @@
-/** A policy selects its pods by their labels. If no file shows them, the user has to give them in the request. */
+/**
+ * Asks the user to repeat a request with pod labels. Policies select pods by label, so an edit needs labels even if no
+ * file has them.
+ */
 import { listAnd } from '../../../base/wording.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
@@ -10,7 +13,10 @@ import { formatNeededPort, type NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
 import { ENDS, findDenyingSides } from './sides.ts'
 
-/** The advice for the ends without known labels whose policies deny the connection, or do so with the suggested labels. */
+/**
+ * Returns advice to add labels to the request if an end has no known labels and its policies deny the connection, or
+ * would deny it with the suggested labels.
+ */
 export function whySelectedEndIsUnknown(needed: NeededConnection, evaluator: Evaluator): string | undefined {
   const isDenied = (side: TrafficSide, connection: NeededConnection) =>
     findDenyingSides(connection, evaluator).some(denying => denying.side === side)
@@ -20,7 +26,7 @@ export function whySelectedEndIsUnknown(needed: NeededConnection, evaluator: Eva
   return sides.length > 0 ? formatRequestWithLabels(needed, sides, evaluator) : undefined
 }
 
-/** Prints the request with labels for the subjects of these sides. */
+/** Formats that advice, with an example request that has labels for the selected ends of `sides`. */
 export function formatRequestWithLabels(
   needed: NeededConnection,
   sides: readonly TrafficSide[],
@@ -49,8 +55,9 @@ function withSuggestedLabels(
 }
 
 /**
- * The labels of the policy whose name or label the pod's name starts with: "almanac" for "almanac-0". A name proves nothing
- * about labels, so these are only shown as an example, and no edit relies on them.
+ * Guesses a pod's labels from the podSelector of a policy whose name or label value is a prefix of the pod's name:
+ * "almanac" for "almanac-0". This is a heuristic, so the labels are only shown as an example, and no edit relies on
+ * them.
  */
 function suggestLabels(pod: PodEndpoint, { index }: Evaluator): Labels {
   const { name = '' } = pod

@@ -1,4 +1,7 @@
-/** Joins the edits for the sides that deny a connection, and words their titles. */
+/**
+ * Combines the edits for the sides (egress, ingress) that deny a connection into candidate edits, and formats their
+ * titles.
+ */
 
 import type { ConnectionChange } from '../../../api/diff.ts'
 import { listAnd } from '../../../base/wording.ts'
@@ -13,7 +16,10 @@ import { listSideEdits, type SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
-/** Corrects each side that has a mistake. Another side gets its shortest edit, if `canAdd`. */
+/**
+ * Lists candidate edits that correct a mistake, such as a label typo, on at least one side. A side without a mistake
+ * needs an addition instead, so the result is then empty unless `canAdd` is set.
+ */
 export function listCorrectingCandidateEdits(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
@@ -43,7 +49,10 @@ export function listCorrectingCandidateEdits(
 const listExactEdits = (side: DenyingSide, context: EditContext): SideEdit[] =>
   listSideEdits(side, context).filter(({ reusesPeer }) => !reusesPeer)
 
-/** One more entry in a list of peers, on each side that has one. */
+/**
+ * Returns at most one candidate edit that adds the peer to an existing peer list. A side without such a list gets its
+ * shortest exact edit.
+ */
 export function listCandidateEditsInLists(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
@@ -55,6 +64,7 @@ export function listCandidateEditsInLists(
   return joinSides(needed, editsOfSides).slice(0, 1)
 }
 
+/** Lists the candidate edits that allow the connection by adding a port, peer, rule or policy on each denying side. */
 export function listConnectionCandidateEdits(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
@@ -63,13 +73,14 @@ export function listConnectionCandidateEdits(
   if (sides.some(({ peer }) => lacksLabels(peer))) return usualCandidateEdits(needed, sides, context)
   const editsOfSides = sides.map(side => listSideEdits(side, context))
   const narrowCandidateEdits = joinSides(needed, editsOfSides)
-  // A dns rule opens more than the request, but no narrower edit works, so it is offered in both ways.
+  // A dns rule opens more than the request, but no narrower edit works. So the edits are offered both with and without
+  // `isUsual`.
   if (context.evaluator.index.isCilium && sides.some(side => writeDnsLookupRules(side, context).length > 0))
     return [...usualCandidateEdits(needed, sides, context), ...narrowCandidateEdits]
   return narrowCandidateEdits
 }
 
-/** The candidate edits that also allow DNS. Its rule goes next to the new egress rule, if there is one. */
+/** Lists candidate edits that also allow DNS. The DNS rule goes next to the new egress rule, if there is one. */
 export function listCandidateEditsWithDns(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
@@ -100,7 +111,10 @@ export function withDnsEdit(candidateEdit: CandidateEdit, dns: DenyingSide, cont
 const onlyOpensDns = ({ side, before, after, workload }: ConnectionChange): boolean =>
   side === 'egress' && !workload && before.length === 0 && after.every(({ first, last }) => first === 53 && last === 53)
 
-/** They are not ranked by what they open, so none of them may open more than its title says. */
+/**
+ * Lists candidate edits marked `isUsual`. These are not ranked by how much they open, so none may open more than its
+ * title says.
+ */
 function usualCandidateEdits(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
@@ -110,7 +124,10 @@ function usualCandidateEdits(
   return joinSides(needed, editsOfSides).map(candidateEdit => ({ ...candidateEdit, isUsual: true }))
 }
 
-/** All sides go together from their shortest edit to a new policy. */
+/**
+ * Zips the sides' edit lists, each ordered from the shortest edit to a new policy, into candidate edits. A shorter list
+ * repeats its last edit.
+ */
 function joinSides(needed: NeededConnection, editsOfSides: readonly SideEdit[][]): CandidateEdit[] {
   const length = Math.max(...editsOfSides.map(edits => edits.length))
   return Array.from({ length }, (_, rank) => {

@@ -1,4 +1,4 @@
-/** How a rule of Cilium names an end of a connection. */
+/** Writes an end of a connection as a peer of a Cilium rule. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Json } from '../../../yaml/change.ts'
 import { API_SERVER_ENTITY, isApiServer } from '../api-server.ts'
@@ -14,17 +14,20 @@ export interface PeerList {
   items: Json[]
 }
 
-/** With Cilium, no ipBlock or selector of a NetworkPolicy can single out such a peer. */
+/**
+ * Checks whether the peer is the API server, a node or a DNS name. With Cilium, no ipBlock or selector of a
+ * NetworkPolicy can single out such a peer.
+ */
 export const needsCiliumRule = (denying: DenyingSide): boolean =>
   isApiServer(denying.peer) || isNodeEndpoint(denying.peer) || dialedDnsName(denying) !== undefined
 
-/** The DNS name that the subject connects to. */
+/** Returns the DNS name that the selected end connects to, if any. */
 export const dialedDnsName = ({ side, peer }: DenyingSide): string | undefined =>
   (side === 'egress' && peer.type === 'address' && peer.hostName) || undefined
 
 /**
- * `homeNamespace` is the one that a selector means if it names none. The result is undefined if only a rule for all peers
- * can match, because no file shows the address.
+ * Writes the peer as an FQDN, entity, endpoint selector or CIDR. `homeNamespace` is the default namespace of the
+ * policy's selectors. Returns undefined if the address is unknown, so that only a rule for all peers can match.
  */
 export function writeCiliumPeers(
   denying: DenyingSide,
@@ -45,7 +48,7 @@ function entitiesOf(end: Endpoint): string[] {
   if (isApiServer(end)) return [API_SERVER_ENTITY]
   if (isNodeEndpoint(end)) return ['host', 'remote-node']
   if (end.locations?.includes('ingress')) return ['ingress']
-  // Cilium knows no DNS names of sources.
+  // Cilium cannot match a source by DNS name.
   return end.type === 'address' && end.hostName ? ['world'] : []
 }
 

@@ -1,4 +1,4 @@
-/** Writes rules of Cilium's policies. */
+/** Writes rules for Cilium policies. */
 import { createReader } from '../../../objects/struct-reader.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
@@ -70,7 +70,10 @@ export const writeCiliumPort = ({ protocol, port }: NeededPort): Json => ({ port
 const appendAll = (path: Path, values: readonly Json[]): Change[] =>
   values.map(value => ({ op: 'append', path, value }))
 
-/** The proxy or the authentication of any other rule would also apply to what is added. */
+/**
+ * Checks whether a rule is an unconditional allow rule, and so safe to extend. A rule's L7 proxy or authentication
+ * would also apply to the added peer or port.
+ */
 const isPlainRule = (rule: NetworkPolicyRule): boolean =>
   actionOfRule(rule) === 'Accept' && rule.noMatch === undefined && rule.when === true && !rule.filters?.length
 
@@ -83,7 +86,10 @@ function extendPeerList(rule: NetworkPolicyRule, peers: PeerList | undefined): C
   return [appendAll([...rule.path, peers.key], peers.items)]
 }
 
-/** The policy is `spec` or an item of `specs`: the one that has its selector. */
+/**
+ * Returns the changes that add rules to a Cilium policy. The selector's path tells whether the policy is `spec` or an
+ * item of `specs`.
+ */
 export function addCiliumRules(
   { object, policy }: Pick<IndexedPolicy, 'object' | 'policy'>,
   section: TrafficSide,
@@ -96,7 +102,10 @@ export function addCiliumRules(
   return [{ op: 'insert', path: specPath, key: section, value: rules }]
 }
 
-/** toFQDNs only matches the addresses that Cilium has learned through a dns rule. */
+/**
+ * Writes the dns rule that a toFQDNs peer needs, unless an existing dns rule covers the name. toFQDNs only matches
+ * addresses that Cilium has learned through a dns rule.
+ */
 export function writeDnsLookupRules(denying: DenyingSide, context: EditContext): Json[] {
   const name = dialedDnsName(denying)
   if (name === undefined) return []

@@ -16,7 +16,10 @@ import type { EditContext } from './writer.ts'
 
 const isNetworkPolicy = ({ policy }: IndexedPolicy): boolean => !policy.extension
 
-/** The NetworkPolicies that isolate the subject, and then the others of its namespace. */
+/**
+ * Returns two lists in order of precedence: the NetworkPolicies that isolate the selected end, and all NetworkPolicies
+ * in its namespace.
+ */
 function listNeighbors({ side, selectedEnd }: DenyingSide, { evaluator }: EditContext): IndexedPolicy[][] {
   const selecting = evaluator
     .policies(side, selectedEnd)
@@ -26,7 +29,10 @@ function listNeighbors({ side, selectedEnd }: DenyingSide, { evaluator }: EditCo
   )
 }
 
-/** Chooses the labels of a peer: those of a rule for the same pods, or else those of the peer's own policy. */
+/**
+ * Chooses the labels for a peer selector. Prefers the labels that an existing rule uses for the same pods, then the
+ * podSelector of the peer's own policy.
+ */
 export function choosePeerLabels(pod: PodEndpoint, denying: DenyingSide, context: EditContext): PodChoice {
   const { namespace } = denying.selectedEnd
   const inRules = listNeighbors(denying, context)
@@ -85,7 +91,10 @@ export function writePortsLikeNeighbors(denying: DenyingSide, context: EditConte
   })
 }
 
-/** A rule for DNS needs both protocols, so it does not show the author's style. */
+/**
+ * Lists the ports in the policies' rules. DNS rules are skipped: they need both protocols, so they do not show the
+ * author's style.
+ */
 const listWrittenPorts = (policies: readonly IndexedPolicy[]): PolicyPort[] =>
   policies
     .flatMap(({ policy }) => allPolicyRules(policy))

@@ -1,4 +1,6 @@
-/** The edits that replace a port or label which matches nothing, instead of adding next to it. */
+/**
+ * Plans edits that allow a connection by correcting a port or label that matches nothing, instead of adding another.
+ */
 
 import type { ConnectionChange, ConnectionEnd } from '../../../api/diff.ts'
 import { listAnd } from '../../../base/wording.ts'
@@ -20,13 +22,15 @@ import type { EditContext } from './writer.ts'
 export interface SideCorrection extends SideEdit {
   /** 'Change "app: countre" to "app: counter" in NetworkPolicy shop/web' */
   title: string
-  /** Why the old value can go. */
+  /** Why it is safe to replace the old value. */
   reason: string
-  /** Whether some ports may close, because no known pod uses them. */
+  /** Checks whether the edit is allowed to close a connection, because no known pod uses the connection. */
   mayClose(change: ConnectionChange): boolean
 }
 
-/** The correction after which the policies of one end allow a connection: of a rule, or of the selector of a policy. */
+/**
+ * Finds a correction to a rule, or else to a policy's podSelector, after which one end's policies allow the connection.
+ */
 export function findSideCorrection(
   denying: DenyingSide,
   { evaluator, cluster }: EditContext,
@@ -50,6 +54,10 @@ export function findSideCorrection(
   return undefined
 }
 
+/**
+ * Corrects the first rule of the policy that only fails to match the connection because of evident mistakes in labels
+ * or ports.
+ */
 function correctRule(
   denying: DenyingSide,
   indexed: IndexedPolicy,
@@ -74,17 +82,23 @@ function correctRule(
 const describeMistake = ({ part, written }: RuleCorrection): string =>
   'port' in part ? `Its pods have no ${written}` : `Nothing in these files has ${written}`
 
-/** The pods that only the misspelled label selects are in no file. */
+/** Checks whether an end of the connection is in no file, like the pods that only a misspelled label selects. */
 const isWithUnseenPods = ({ from, to }: ConnectionChange): boolean => [from, to].some(isUnseen)
 
 const isUnseen = ({ workloads = [], ranges = [], names = [] }: ConnectionEnd): boolean =>
   workloads.length + ranges.length + names.length === 0
 
-/** The diagnosis has shown that no destination of the rule serves this port. */
+/**
+ * Checks whether only the replaced port closes. The diagnosis has shown that no destination of the rule serves this
+ * port.
+ */
 const closesOnlyPort = ({ before }: ConnectionChange, { part }: RuleCorrection): boolean =>
   'port' in part && before.every(({ first, last }) => first === part.port && last === part.port)
 
-/** The policy then isolates the pods. If that closes a connection, the edit is left to the quick fix of `check`. */
+/**
+ * Corrects a podSelector that selects no pods. The policy then isolates the pods. If that closes a connection, the edit
+ * is left to the quick fix of `check`.
+ */
 function correctPolicySelector(
   { selectedEnd, side }: DenyingSide,
   indexed: IndexedPolicy,
@@ -107,7 +121,7 @@ function correctPolicySelector(
   }
 }
 
-/** The quick fix of a warning about a policy's own selector, if that was written for this pod. */
+/** Returns the quick fix for a mistake in a policy's podSelector, if the selector was intended for `pod`. */
 function planSelectorFix(
   mistake: PolicySelectorMistake,
   selector: LabelSelector,

@@ -1,4 +1,7 @@
-/** The first connection that is denied, with the edits that allow it or the reason why there is none. */
+/**
+ * Finds the first requested connection that is denied, with the candidate edits that allow it or the reason why there
+ * are none.
+ */
 
 import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -33,7 +36,7 @@ export function findConnectionDenial(
   const evaluator = createEvaluatorForObjects(objects, context)
   const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context))
   for (const needed of listNeededConnections(requests, cluster, places)) {
-    // The answer to the request already corrects a misspelled name, which must not open a whole namespace.
+    // Skip a misspelled name: the answer already suggests the correction, and a typo must not open a whole namespace.
     if (findUnknownEnds(needed.request, needed, cluster).some(({ isMistake }) => isMistake)) continue
     const denial = findDenial(needed, { evaluator, cluster })
     if (denial)
@@ -47,6 +50,10 @@ export function findConnectionDenial(
   return undefined
 }
 
+/**
+ * Collects the candidate edits for one connection, corrections first. Returns undefined if no side denies the
+ * connection.
+ */
 function findDenial(
   needed: NeededConnection,
   context: EditContext,

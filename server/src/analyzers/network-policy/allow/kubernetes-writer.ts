@@ -41,7 +41,10 @@ export function createKubernetesWriter(denying: DenyingSide, context: EditContex
   }
 }
 
-/** undefined if only a rule for all peers can match, because no file shows the address. */
+/**
+ * Writes an item of `from` or `to`. Returns undefined if the address is unknown, so that only a rule for all peers can
+ * match.
+ */
 function writePeer(denying: DenyingSide, context: EditContext, addedLabels: Labels): Json | undefined {
   const { selectedEnd, peer, mayBeApart } = denying
   if (peer.type === 'address') return peer.ip && { ipBlock: { cidr: writeSingleAddressCidr(peer.ip) } }
@@ -52,7 +55,10 @@ function writePeer(denying: DenyingSide, context: EditContext, addedLabels: Labe
   return lacksLabels(peer) ? { namespaceSelector } : { namespaceSelector, podSelector }
 }
 
-/** kustomize adds `addedLabels` to each matchLabels, so pods without them can only be selected by expressions. */
+/**
+ * Writes a peer's podSelector. kustomize adds `addedLabels` to each matchLabels, so pods without these labels are
+ * selected by matchExpressions.
+ */
 function writePeerSelector(pod: PodEndpoint, pods: PodChoice, addedLabels: Labels): Json {
   const selector = writePodSelector(pods)
   if (pods.labels.size === 0 || hasAllLabels(pod.labels, addedLabels)) return selector

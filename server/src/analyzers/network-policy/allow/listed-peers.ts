@@ -1,4 +1,7 @@
-/** One more entry in a rule that already lists peers of the same sort. It opens all ports and pods of that rule. */
+/**
+ * Plans an edit that adds a peer to a rule that already lists similar peers. The new peer gets all ports of the rule,
+ * for all pods of the policy.
+ */
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../objects/selectors.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
@@ -12,7 +15,7 @@ import type { SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
-/** The first such rule of the NetworkPolicies that isolate one end. */
+/** Returns the edit for the first suitable rule in the NetworkPolicies that isolate the selected end. */
 export function findListedPeerEdit(denying: DenyingSide, context: EditContext): SideEdit | undefined {
   const { side, selectedEnd, peer, ports } = denying
   if (peer.type === 'address' || peer.hostNetwork || peer.isNamespaceUnknown !== selectedEnd.isNamespaceUnknown)
@@ -49,6 +52,10 @@ function addPods(rule: NetworkPolicyRule, pod: PodEndpoint, pods: PodChoice): Ch
   return appendPeer(rule, localPeers, { podSelector: writePodSelector(pods) })
 }
 
+/**
+ * Adds the pod's namespace to a rule that lists namespaces, either in the values of an "In" expression or as separate
+ * peers.
+ */
 function addNamespace(rule: NetworkPolicyRule, pod: PodEndpoint, pods: PodChoice): Change | undefined {
   const admitsPod = ({ podSelector }: Peer) => !podSelector || selectsLabels(podSelector, pod.labels)
   const [inValues] = rule.peers

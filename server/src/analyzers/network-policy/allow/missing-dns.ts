@@ -13,7 +13,10 @@ import { listSideEdits } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
-/** The client's egress to the cluster DNS, if it is denied and the connection needs it. */
+/**
+ * Returns the client's egress to the cluster DNS as a further denying side, if DNS is denied and the connection needs
+ * it.
+ */
 export function findMissingDns(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
@@ -23,7 +26,7 @@ export function findMissingDns(
   if (from.type === 'address' || lacksLabels(from) || ports.some(({ port }) => port === 53)) return undefined
   const clusterContext = createContextOfEvaluator(context.evaluator, context.cluster)
   if (mayReachDns(from, 'UDP', clusterContext) || isDecidedElsewhere(from, 'Egress', clusterContext)) return undefined
-  // An unread source may allow DNS, and no rule overrides a denial by administrators.
+  // An unread source may allow DNS, and no added rule can override an admin policy's denial.
   if (mayBeInGap(context.cluster, NETWORK_POLICY_KINDS, from.namespace) || findDnsDenial(from, clusterContext))
     return undefined
   const egress = sides.find(({ side }) => side === 'egress')
@@ -35,7 +38,10 @@ export function findMissingDns(
   return { side: 'egress', selectedEnd: from, ...dns }
 }
 
-/** A corrected selector makes its policy apply to the client, including that policy's rule for DNS. */
+/**
+ * Checks whether the candidate edit changes a policy that already has a DNS rule. Correcting that policy's podSelector
+ * also allows DNS for the client.
+ */
 export const editsPolicyWithDns = (
   { edits }: CandidateEdit,
   { selectedEnd }: DenyingSide,
@@ -46,7 +52,7 @@ export const editsPolicyWithDns = (
     .filter(({ object }) => edits.some(edit => 'object' in edit && edit.object === object))
     .some(({ policy }) => policy.egress.some(rule => isRuleForDns(rule, 'UDP')))
 
-/** Whether a setting of the client has the name of a Service of the destination. */
+/** Checks whether the client's configuration names one of the destination's Services. */
 function isCalledInSettings({ from, to }: NeededConnection, { cluster }: EditContext): boolean {
   if (from.type === 'address' || to.type === 'address') return false
   return cluster
@@ -55,7 +61,10 @@ function isCalledInSettings({ from, to }: NeededConnection, { cluster }: EditCon
     .some(({ service }) => listServiceWorkloads(service, cluster).some(workload => workload === to.workload))
 }
 
-/** `check` reports blocked DNS at a policy that gets its first egress rule for pods. */
+/**
+ * Checks whether the egress edit would cause a new warning: `check` reports blocked DNS once a policy gets its first
+ * egress rule for pods.
+ */
 function causesWarning(egress: DenyingSide, context: EditContext): boolean {
   if (egress.peer.type === 'address' || egress.peer.hostNetwork) return false
   const edit = listSideEdits(egress, context)[0]?.edit

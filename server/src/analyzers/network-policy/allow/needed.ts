@@ -1,4 +1,4 @@
-/** What a request needs from the policies. */
+/** Resolves the requests of `allow` to the ends and ports that the policies must allow. */
 import type { Connection, Request } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { apiServerPorts, dialsApiService, isApiServer } from '../api-server.ts'
@@ -17,7 +17,7 @@ export interface NeededConnection {
   request: Connection
   from: Endpoint
   to: Endpoint
-  /** Those of the pods. Empty if neither the request nor the files name any. */
+  /** Pod ports, not Service ports. Empty if neither the request nor the files name a port. */
   ports: NeededPort[]
   /** The request names a Service or a host, so the client needs DNS. */
   isByName: boolean
@@ -56,7 +56,10 @@ function namesServiceOrHost(connection: Connection, cluster: ManifestCluster): b
   return end.type === 'pod' ? isService : end.hostName !== undefined
 }
 
-/** A request without a port means the ports that its destination declares. */
+/**
+ * Returns the ports that the client connects to. A request without a port means all ports that the destination
+ * declares.
+ */
 function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestCluster): NeededPort[] {
   const { protocol, port = 0 } = connection
   if (port === 53 && to.type === 'pod' && isDnsWorkload(to)) return DNS_PORTS
@@ -70,7 +73,10 @@ function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestClus
     .map(declared => ({ protocol: declared.protocol as Protocol, port: declared.port }))
 }
 
-/** Whether some pods are an end of a request: its workload, or else any with the labels that it names. */
+/**
+ * Checks whether `candidate` is the requested `end`: the same host, the same workload, or else pods with the requested
+ * labels.
+ */
 export function isRequestedEnd(end: Endpoint, candidate: Endpoint): boolean {
   if (end.type === 'address') return candidate.type === 'address' && isSameHost(end, candidate)
   if (candidate.type === 'address' || end.namespace !== candidate.namespace || lacksLabels(end)) return false

@@ -1,4 +1,4 @@
-/** Why no edit can allow a connection, and what can. */
+/** Explains why no edit can allow a connection, and what the user can do instead. */
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { formatNetworkRuleTitle } from '../explain/trace/side-words.ts'
@@ -14,7 +14,7 @@ const ADVICE: Readonly<Record<Tier, string>> = {
     'A new NetworkPolicy would isolate the pod and close other connections. Add an earlier rule that accepts it',
 }
 
-/** Names the first rule in these tiers that denies it. */
+/** Describes the first Deny rule in `tiers` that blocks the connection, with advice. */
 export function describeDenyingRule(sides: readonly DenyingSide[], tiers: readonly Tier[]): string | undefined {
   const denial = sides
     .flatMap(({ denials }) => denials)
@@ -25,7 +25,10 @@ export function describeDenyingRule(sides: readonly DenyingSide[], tiers: readon
   )
 }
 
-/** What a rule needs, and neither the files nor the request show. */
+/**
+ * Returns a message if a rule cannot be written because a port, labels or a namespace is missing from both the files
+ * and the request.
+ */
 export function whyRuleIsUnwritable(
   { to, ports }: NeededConnection,
   sides: readonly DenyingSide[],

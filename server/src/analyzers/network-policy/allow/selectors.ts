@@ -1,4 +1,4 @@
-/** Selectors for one end of a connection, and for as few other pods as labels permit. */
+/** Builds selectors that match one end of a connection, and as few other pods as the labels permit. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { formatIp, type IpAddress } from '../../../kubernetes/ip.ts'
@@ -10,21 +10,27 @@ import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 export const hasAllLabels = (labels: Labels, wanted: Labels): boolean =>
   [...wanted].every(([key, value]) => labels.get(key) === value)
 
-/** If a request names pods by only some of their labels, it means all that have them. */
+/**
+ * Checks whether the endpoint has all labels of its workload. A request with only some of the labels means every pod
+ * that has them.
+ */
 export const isWholeWorkload = ({ workload, labels }: PodEndpoint): boolean =>
   workload !== undefined && hasAllLabels(labels, workload.labels)
 
-/** The labels that stay the same in each version of a workload: those of its selector, which is immutable. */
+/**
+ * Returns the labels that stay the same across releases of a workload. Prefers the workload's selector, which is
+ * immutable.
+ */
 export function stableLabels(pod: PodEndpoint): Labels {
   const { workload, labels } = pod
-  // The cluster DNS has the labels of several installations. All have the first one.
+  // `DNS_LABELS` combines several installations. Only the first label is common to all of them.
   if (labels === DNS_LABELS) return new Map([...labels].slice(0, 1))
   if (!workload || !isWholeWorkload(pod)) return withoutVersions(labels)
   const selector = createReader(workload.object.root, []).struct('spec')?.struct('selector')?.textMap('matchLabels')
   return selector && selector.size > 0 && hasAllLabels(labels, selector) ? selector : new Map([...labels].slice(0, 1))
 }
 
-/** Kubernetes and Helm define these labels, whose values change with each release or run. A flow has them all. */
+/** Kubernetes and Helm labels whose values change with each release or run. Flow logs include them. */
 const VERSION_KEYS = ['app.kubernetes.io/version', 'helm.sh/chart', 'job-name', 'batch.kubernetes.io/job-name']
 
 export const hasVersionLabel = (labels: Labels): boolean => VERSION_KEYS.some(key => labels.has(key))
@@ -34,7 +40,7 @@ function withoutVersions(labels: Labels): Labels {
   return stable.size > 0 ? stable : labels
 }
 
-/** The request gives a name that no file has, so only the namespace of the pods is known. */
+/** Checks whether only the pods' namespace is known, because the request has a name that is in no file. */
 export const lacksLabels = (end: Endpoint): boolean => end.type === 'pod' && end.unknown && end.labels.size === 0
 
 /** The pods that have all of `labels`, and none of `absentKeys`. */
@@ -43,7 +49,10 @@ export interface PodChoice {
   absentKeys: readonly string[]
 }
 
-/** It starts with the stable labels and with `required`, and adds one condition for each workload that it would also select. */
+/**
+ * Chooses the narrowest selector for a pod. Starts with its stable labels and `required`, then adds one condition to
+ * exclude each other workload that still matches.
+ */
 export function choosePodLabels(pod: PodEndpoint, cluster: ManifestCluster, required: Labels = new Map()): PodChoice {
   const labels = new Map([...stableLabels(pod), ...required])
   const absentKeys: string[] = []

@@ -1,4 +1,4 @@
-/** Which policies get the rule for one side of a connection. */
+/** Decides which policy gets the rule for one side (egress or ingress) of a connection. */
 
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { destinationOf } from '../../../cluster/gap.ts'
@@ -27,20 +27,25 @@ export interface SideEdit {
   /** "NetworkPolicy shop/web", or "a new NetworkPolicy". */
   place: string
   edit: ObjectEdit
-  /** It adds ports to a rule, whose peer can match more than this end. */
+  /** The edit adds ports to an existing rule, whose peer can match more than the requested end. */
   reusesPeer?: boolean
 }
 
-/** From the shortest edit to a new policy. A policy is only changed if it selects no other workload. */
+/**
+ * Lists the alternative edits for one side, ordered from the shortest change to a new policy. An existing policy is
+ * only changed if it selects no other workload.
+ */
 export function listSideEdits(denying: DenyingSide, context: EditContext): SideEdit[] {
   const { side, selectedEnd } = denying
   const { evaluator, cluster } = context
-  const isolatingPolicies = asWritten(evaluator.policies(side, selectedEnd).filter(({ isolates }) => isolates))
+  const isolatingPolicies = filterSelectingAsWritten(
+    evaluator.policies(side, selectedEnd).filter(({ isolates }) => isolates),
+  )
   const isCiliumRequired = evaluator.index.isCilium && needsCiliumRule(denying)
   const prefersCilium = isCiliumRequired || isolatingPolicies.some(isCiliumPolicy)
   // The pod is already isolated, so a policy of Cilium for its other direction can also get the rule.
   const ciliumPolicies = prefersCilium
-    ? asWritten(selectPolicies(selectedEnd, evaluator.index)).filter(isCiliumPolicy)
+    ? filterSelectingAsWritten(selectPolicies(selectedEnd, evaluator.index)).filter(isCiliumPolicy)
     : []
   const policies = [...new Set([...isolatingPolicies, ...ciliumPolicies])]
   const dedicatedPolicies = policies.filter(policy => isDedicated(policy, selectedEnd, cluster))
@@ -58,14 +63,14 @@ export function listSideEdits(denying: DenyingSide, context: EditContext): SideE
   const { apiVersion, kind, writeSpec } = prefersCilium ? ciliumWriter : kubernetesWriter
   const metadata = { name: nameNewPolicy(denying, context), namespace: selectedEnd.namespace }
   const spec = writeSpec(chooseSelectedLabels(selectedEnd, context, labelsOfIsolatedPods(isolatingPolicies)))
-  const near = neighborsOf(selectedEnd, [...new Set([...dedicatedPolicies, ...policies])], cluster)
+  const near = listPlacementAnchors(selectedEnd, [...new Set([...dedicatedPolicies, ...policies])], cluster)
   return [
     ...changedPolicies,
     { place: `a new ${kind}`, edit: { values: [{ apiVersion, kind, metadata, spec }], near } },
   ]
 }
 
-const asWritten = (policies: readonly SelectedPolicy[]): IndexedPolicy[] =>
+const filterSelectingAsWritten = (policies: readonly SelectedPolicy[]): IndexedPolicy[] =>
   policies.filter(selected => holdsAsWritten(selected.selects)).map(({ indexed }) => indexed)
 
 const isCiliumPolicy = ({ object }: IndexedPolicy): boolean => policyApiOf(object) === 'cilium'
@@ -84,8 +89,8 @@ function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: Manifest
 }
 
 /**
- * The dedicated policies that can get a rule for another peer. None can if the author writes one policy for each rule.
- * A policy for DNS keeps its purpose too, unless no other policy isolates the pod.
+ * Returns the dedicated policies that can take a rule for another peer. If the author's convention is one policy per
+ * rule, there are none. A DNS-only policy is reserved for DNS, unless no other policy isolates the pod.
  */
 function listGeneralPolicies(
   dedicated: readonly IndexedPolicy[],
@@ -104,7 +109,10 @@ const isOnlyForDns = (rule: NetworkPolicyRule): boolean =>
     ? isRuleForDns(rule, 'UDP')
     : rule.ports.every(port => isDnsPort(port, 'UDP') || isDnsPort(port, 'TCP'))
 
-/** With `addsDns`, only new rules are written, because the rule for DNS goes next to them. */
+/**
+ * Lists the ways to change one policy: add ports, add a peer, or add a rule. With `addsDns`, only a new rule is
+ * offered, because the DNS rule is added with it.
+ */
 function changePolicy(policy: IndexedPolicy, writer: PolicyWriter, { addsDns }: DenyingSide): SideEdit[] {
   const { object, title } = policy
   const place = isCiliumPolicy(policy) ? title : `NetworkPolicy ${title}`
@@ -117,15 +125,18 @@ function changePolicy(policy: IndexedPolicy, writer: PolicyWriter, { addsDns }: 
   ]
 }
 
-/** A new policy also requires these labels, so that it selects no pod that was not isolated. */
+/** Returns the labels that a new policy's selector must include, so that it isolates no additional pods. */
 const labelsOfIsolatedPods = (isolatingPolicies: readonly IndexedPolicy[]): Labels | undefined =>
   isolatingPolicies
     .map(({ policy }) => policy.podSelector.matchLabels)
     .filter(labels => !labels.has(ACCOUNT_KEY))
     .toSorted((a, b) => a.size - b.size)[0]
 
-/** A cluster-wide policy comes last, because its folder usually belongs to the administrators. */
-function neighborsOf(
+/**
+ * Lists the objects next to which a new policy can be placed, best first. Cluster-wide policies come last, because
+ * their folder usually belongs to the administrators.
+ */
+function listPlacementAnchors(
   pod: PodEndpoint,
   policies: readonly IndexedPolicy[],
   cluster: ManifestCluster,

@@ -1,4 +1,4 @@
-/** Which ends of a connection deny it. */
+/** Finds which sides deny a connection: the source's egress, the destination's ingress, or both. */
 import type { End } from '../../../api/request.ts'
 import type { Reason } from '../evaluate/decision.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
@@ -15,29 +15,36 @@ export interface DenyingSide {
   selectedEnd: PodEndpoint
   peer: Endpoint
   ports: NeededPort[]
-  /** Why it denies them. */
+  /** Why the ports are denied. */
   denials: readonly Reason[]
   isPeerNamespaceGiven: boolean
-  /** Whether only the request puts the peer in its namespace, so that the subject may be applied to another one. */
+  /**
+   * Whether the ends may be deployed to different namespaces: the peer is in no file, and the request gives a namespace
+   * only for the peer.
+   */
   mayBeApart: boolean
   /** The edit for this egress also gets a rule for the cluster DNS. */
   addsDns?: boolean
 }
 
-/** The ends of a connection that are the subject and the peer of each side. */
+/** For each side, which end of the connection the policies select, and which end is the peer. */
 export const ENDS = {
   egress: { selectedEnd: 'from', peer: 'to' },
   ingress: { selectedEnd: 'to', peer: 'from' },
 } as const
 
 export function findDenyingSides(needed: NeededConnection, evaluator: Evaluator): DenyingSide[] {
-  const sides = SIDES.flatMap(side => findDenial(side, needed, evaluator) ?? [])
-  // Without a port, the question is whether any is allowed.
+  const sides = SIDES.flatMap(side => findDenyingSide(side, needed, evaluator) ?? [])
+  // A request without a port is satisfied if any port is allowed.
   const isAllowed = (port: NeededPort) => sides.every(({ ports }) => !ports.includes(port))
   return needed.request.port === undefined && needed.ports.some(isAllowed) ? [] : sides
 }
 
-function findDenial(side: TrafficSide, needed: NeededConnection, evaluator: Evaluator): DenyingSide | undefined {
+/**
+ * Evaluates one side of a connection. Returns the denied ports and the reasons, or undefined if the side allows all
+ * needed ports.
+ */
+function findDenyingSide(side: TrafficSide, needed: NeededConnection, evaluator: Evaluator): DenyingSide | undefined {
   const ends = ENDS[side]
   const [selectedEnd, peer] = [needed[ends.selectedEnd], needed[ends.peer]]
   if (selectedEnd.type === 'address') return undefined

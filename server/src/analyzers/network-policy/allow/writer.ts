@@ -1,4 +1,4 @@
-/** What the two APIs that get edits have in common. */
+/** The interface and helper functions shared by the NetworkPolicy writer and the Cilium writer. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import { protocolOfPort } from '../defaults.ts'

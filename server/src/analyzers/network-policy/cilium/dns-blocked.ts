@@ -25,17 +25,26 @@ export default defineCheck<PolicyContext>()({
           egressRule => egressRule.action && !egressRule.noMatch && egressRule.when === true,
         )
       const pod =
-        rule && checkedPolicy.policy.extension?.isolates.includes('Egress') && findBlocked(checkedPolicy, context)
+        rule &&
+        checkedPolicy.policy.extension?.isolates.includes('Egress') &&
+        findWorkloadWithoutDns(checkedPolicy, context)
       if (pod) report(rule.action ? 'deny' : 'allow', atKey(rule.path.slice(0, -1)), { pod: pod.name })
     }
   },
 })
 
-/** Addresses and entities can be reached without DNS. */
+/**
+ * Checks whether a rule allows pods or DNS names, which implies that clients need DNS. Addresses and entities can be
+ * reached without it.
+ */
 const needsNames = ({ action, peers }: NetworkPolicyRule): boolean =>
   !action && peers.some(({ podSelector, target }) => podSelector || target?.type === 'domain')
 
-function findBlocked(checkedPolicy: IndexedPolicy, context: PolicyContext) {
+/**
+ * Finds a workload that the policy selects and that cannot reach the cluster DNS, unless another check reports the
+ * problem.
+ */
+function findWorkloadWithoutDns(checkedPolicy: IndexedPolicy, context: PolicyContext) {
   const { cluster, evaluator } = context
   const workloads =
     checkedPolicy.namespace === CLUSTER_WIDE ? cluster.workloads : cluster.workloadsIn(checkedPolicy.namespace)
@@ -44,7 +53,7 @@ function findBlocked(checkedPolicy: IndexedPolicy, context: PolicyContext) {
     if (workload.hostNetwork || workload.incomplete) return false
     const pod = cluster.memo(createEndpointCache)(workload)
     const policies = evaluator.policies('egress', pod)
-    // A NetworkPolicy with egress rules reports it, and has a fix.
+    // The problem is reported on the NetworkPolicy with egress rules instead, where it has a fix.
     if (policies.some(({ indexed: { policy } }) => !policy.extension && policy.egress.length > 0)) return false
     const isSelected = policies.some(selected => selected.indexed === checkedPolicy && selected.selects === true)
     if (!isSelected || mayReachDns(pod, 'UDP', context) || isDecidedElsewhere(pod, 'Egress', context)) return false

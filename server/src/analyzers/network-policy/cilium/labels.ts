@@ -23,7 +23,10 @@ const DROPPED = [
 export const isDroppedByCilium = (key: string): boolean =>
   key !== ACCOUNT_KEY && DROPPED.some(prefix => key.startsWith(prefix))
 
-/** The pod with the labels that Cilium compares. Those of its namespace stay apart. */
+/**
+ * Returns the pod with the labels that Cilium sees: without the dropped labels, and with the service account label.
+ * Namespace labels are kept separately.
+ */
 export const withCiliumLabels = memoizeByObject((pod: PodEndpoint): PodEndpoint => {
   const account = pod.workload ? readPodTexts(pod.workload).serviceAccountName : pod.labels.get(ACCOUNT_KEY)
   const labels = new Map([...pod.labels].filter(([key]) => !isDroppedByCilium(key)))
@@ -32,10 +35,10 @@ export const withCiliumLabels = memoizeByObject((pod: PodEndpoint): PodEndpoint 
   return { ...pod, labels: labels.set(ACCOUNT_KEY, account), openKeys }
 })
 
-/** The conditions of a selector, by what they are about. */
+/** A Cilium selector, split into conditions on the pod, the namespace, the entity and the cluster. */
 export interface EndpointSelector {
   podSelector: LabelSelector
-  /** undefined: it has no condition on the namespace. */
+  /** undefined if the selector has no condition on the namespace. */
   namespaceSelector: LabelSelector | undefined
   /** The entity that a key such as "reserved:host" selects. */
   entity: string | undefined
@@ -44,18 +47,18 @@ export interface EndpointSelector {
 }
 
 export function splitEndpointSelector(written: LabelSelector): EndpointSelector {
-  const ofCluster = conditionsOn(written, key => (key === CLUSTER_KEY ? key : undefined))
-  const ofEntity = conditionsOn(written, key =>
+  const ofCluster = mapSelectorKeys(written, key => (key === CLUSTER_KEY ? key : undefined))
+  const ofEntity = mapSelectorKeys(written, key =>
     key.startsWith('reserved:') ? key.slice('reserved:'.length) : undefined,
   )
-  const entity = allOf(ofEntity).find(({ operator }) => operator === 'In' || operator === 'Exists')?.key
-  const namespaceSelector = conditionsOn(written, namespaceKeyOf)
+  const entity = listRequirements(ofEntity).find(({ operator }) => operator === 'In' || operator === 'Exists')?.key
+  const namespaceSelector = mapSelectorKeys(written, namespaceKeyOf)
   const isOwn = (key: string) => key !== CLUSTER_KEY && namespaceKeyOf(key) === undefined
   return {
-    podSelector: conditionsOn(written, key => (isOwn(key) ? key : undefined)),
-    namespaceSelector: allOf(namespaceSelector).length > 0 ? namespaceSelector : undefined,
+    podSelector: mapSelectorKeys(written, key => (isOwn(key) ? key : undefined)),
+    namespaceSelector: listRequirements(namespaceSelector).length > 0 ? namespaceSelector : undefined,
     entity,
-    when: allHold(allOf(ofCluster).map(isOfCluster)),
+    when: allHold(listRequirements(ofCluster).map(matchClusterName)),
   }
 }
 
@@ -66,23 +69,23 @@ const namespaceKeyOf = (key: string): string | undefined =>
       ? key.slice(NAMESPACE_LABELS.length)
       : undefined
 
-/** The label always exists, but no file shows its value. */
-function isOfCluster({ operator, values }: SelectorRequirement): Truth {
+/** Evaluates a requirement on the cluster name label. The label always exists, but its value is unknown. */
+function matchClusterName({ operator, values }: SelectorRequirement): Truth {
   if (operator !== 'In' && operator !== 'NotIn') return operator === 'Exists'
   const holds = `the cluster is ${operator === 'In' ? '' : 'not '}named ${values.join(' or ')}`
   return holdsOnlyIf("Cilium's name for the cluster", holds, true)
 }
 
-const allOf = ({ matchLabels, matchExpressions }: LabelSelector): SelectorRequirement[] => [
+const listRequirements = ({ matchLabels, matchExpressions }: LabelSelector): SelectorRequirement[] => [
   ...Array.from(matchLabels, ([key, value]) => createEqualsRequirement(key, value)),
   ...matchExpressions,
 ]
 
-/** A key means the same bare, with "k8s:" and with "any:". */
+/** Strips the source prefix "k8s:" or "any:", which does not change the meaning of a key. */
 const withoutSource = (key: string): string => (key.startsWith('k8s:') || key.startsWith('any:') ? key.slice(4) : key)
 
-/** The conditions for which `rename` has a key. */
-function conditionsOn(selector: LabelSelector, rename: (key: string) => string | undefined): LabelSelector {
+/** Maps the selector's keys with `rename`, and drops the conditions for which it returns undefined. */
+function mapSelectorKeys(selector: LabelSelector, rename: (key: string) => string | undefined): LabelSelector {
   const matchLabels = new Map<string, string>()
   const matchExpressions = selector.matchExpressions.flatMap(requirement => {
     const key = rename(withoutSource(requirement.key))

@@ -38,7 +38,7 @@ export default defineCheck<PolicyContext>()({
         at: atNames(names.rule),
         message: `toFQDNs of ${names.indexed.title}`,
       }))
-      // A rule that serves only its own policy does not show that the cluster has no shared one.
+      // If the port rule only serves its own policy, a shared dns rule may still exist in a source that was not read.
       const isDoubtful =
         sameCause.every(({ names }) => names.indexed === first.indexed) &&
         mayBeInGap(context.cluster, CILIUM_KINDS.kinds)

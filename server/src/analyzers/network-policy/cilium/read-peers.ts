@@ -1,4 +1,4 @@
-/** The peers of a rule of Cilium (pkg/policy/utils/parserules.go in Cilium 1.20). */
+/** Reads the peers of a Cilium rule (pkg/policy/utils/parserules.go in Cilium 1.20). */
 
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
@@ -25,7 +25,8 @@ const ofTexts =
   (read: (text: string, place: Place) => Peer): ReadList =>
   (rule, key) =>
     rule.items(key).map(({ node, ...place }) => {
-      // `texts` would take a value that a template fills in as a sign that it can also add peers.
+      // Avoid `rule.texts`: a templated value would mark the whole rule as incomplete, as if the template could add
+      // peers.
       const value = deref(node)
       return read(value?.type === 'scalar' ? value.text : '', place)
     })
@@ -60,7 +61,7 @@ const domain = (place: Place, pattern: string): Peer =>
 /** An item of `toFQDNs` or of `rules.dns`. A name has no wildcard, so it is also a pattern. */
 export const readFqdnPattern = (item: StructReader): string => item.text('matchName') || item.text('matchPattern')
 
-/** An address without a prefix is a range of one. */
+/** Creates an ipBlock peer. An address without a prefix length means that single address. */
 function block(place: Place, written: string, except: string[] = [], incomplete = false): Peer {
   const cidr = written.includes('/') ? written : `${written}/${written.includes(':') ? 128 : 32}`
   const ipBlock = { path: place.path, cidr, except, incomplete: incomplete || hasPlaceholder(written) }
@@ -81,7 +82,10 @@ function readNodes(_: StructReader, place: Place): Peer[] {
   return [entity(place, 'remote-node', when)]
 }
 
-/** In a namespaced policy, a selector without a condition on the namespace is for the policy's own. */
+/**
+ * Reads an item of fromEndpoints or toEndpoints. In a namespaced policy, the selector defaults to the policy's
+ * namespace.
+ */
 function readEndpoints(item: StructReader, place: Place, { isClusterWide }: RuleContext): Peer[] {
   const selector = splitEndpointSelector(readLabelSelector(item))
   const { podSelector, when } = selector
@@ -93,6 +97,10 @@ function readEndpoints(item: StructReader, place: Place, { isClusterWide }: Rule
   return [createPeer({ ...place, podSelector, namespaceSelector, when, incomplete })]
 }
 
+/**
+ * Reads an item of fromCIDRSet or toCIDRSet, and resolves references to CiliumCIDRGroups. A group that is in no file
+ * gives a conditional match.
+ */
 function readCidrSet(item: StructReader, place: Place, { cluster }: RuleContext): Peer[] {
   const [name, ofGroups, except] = [item.text('cidrGroupRef'), item.struct('cidrGroupSelector'), item.texts('except')]
   if (name === '' && !ofGroups) return [block(place, item.text('cidr'), except, item.incomplete())]
@@ -106,7 +114,10 @@ function readCidrSet(item: StructReader, place: Place, { cluster }: RuleContext)
   return [entity(place, 'world', holdsOnlyIf(`${title}, which is not in these files`, `${title} has the address`))]
 }
 
-/** The pods that the Services select. If Cilium finds none, the rule has only ports and matches everyone (cilium#20067). */
+/**
+ * Resolves an item of toServices to the pods that the Services select. An unresolved Service may match any peer: if
+ * Cilium finds none, the rule has only ports and matches everyone (cilium#20067).
+ */
 function readServices(item: StructReader, place: Place, { cluster, isDeny }: RuleContext): Peer[] {
   const reference = item.struct('k8sService') ?? item.struct('k8sServiceSelector')
   const [name = '', namespace = ''] = ['serviceName', 'namespace'].map(key => reference?.text(key))

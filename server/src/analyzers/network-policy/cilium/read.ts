@@ -1,4 +1,4 @@
-/** Reads CiliumNetworkPolicy and CiliumClusterwideNetworkPolicy, as far as layers 3 and 4 go. */
+/** Reads CiliumNetworkPolicy and CiliumClusterwideNetworkPolicy. Only layers 3 and 4 are modeled. */
 
 import { canDifferFromText, type KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
@@ -40,6 +40,10 @@ export function readCiliumPolicies(object: KubernetesObject, cluster: Context['c
   }))
 }
 
+/**
+ * Reads one spec into the NetworkPolicy model. A direction is isolated if it has rules, unless enableDefaultDeny
+ * disables that.
+ */
 function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
   const [written, ofNodes] = [spec.struct('endpointSelector'), spec.struct('nodeSelector')]
   const selector = written ? readLabelSelector(written) : createEmptySelector((ofNodes ?? spec).path)
@@ -69,13 +73,16 @@ function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
   }
 }
 
-/** Cilium sets this key to the policy's namespace. With another source, the written condition stays next to it. */
+/**
+ * Drops the namespace key with the prefix "k8s:", which Cilium overwrites with the policy's namespace. With another
+ * prefix, the written condition still applies.
+ */
 const withoutOverwritten = (selector: LabelSelector): LabelSelector => ({
   ...selector,
   matchLabels: new Map([...selector.matchLabels].filter(([key]) => key !== `k8s:${NAMESPACE_KEY}`)),
 })
 
-/** The rule, and a second one if it narrows the other rules. */
+/** Reads one Cilium rule. Adds synthetic rules for fromRequires or toRequires, and for named ports with an endPort. */
 function readRules(
   reader: StructReader,
   index: number,
@@ -113,23 +120,33 @@ function readRules(
     filters: groups.flatMap(group => PROXY_FIELDS.flatMap(key => (group.given(key) ? [[...group.path, key]] : []))),
     lookups,
   }
-  return [rule, ...(hasRequires ? [narrowing(rule, prefix)] : []), ...(hasNamedRange ? [namedRanges(rule)] : [])]
+  return [
+    rule,
+    ...(hasRequires ? [createRequiresRule(rule, prefix)] : []),
+    ...(hasNamedRange ? [createNamedRangeRule(rule)] : []),
+  ]
 }
 
-/** Any further field is a typo, or one of a newer version. */
+/** The fields of a rule other than its peer lists. Any unknown field is a typo, or belongs to a newer version. */
 const OTHER_FIELDS = ['toPorts', 'icmps', 'authentication']
 
 const PROXY_FIELDS = ['rules', 'serverNames', 'terminatingTLS', 'originatingTLS', 'listener']
 
-/** Until Cilium 1.18, a peer had to have these labels in addition, whichever rule allowed it. */
-const narrowing = (rule: NetworkPolicyRule, prefix: string): NetworkPolicyRule => ({
+/**
+ * Models fromRequires or toRequires as a conditional deny rule. Until Cilium 1.18, a peer also had to have the required
+ * labels, whichever rule allowed it.
+ */
+const createRequiresRule = (rule: NetworkPolicyRule, prefix: string): NetworkPolicyRule => ({
   ...{ ...rule, action: 'Deny', noMatch: undefined, ports: [] },
   peers: [createPeer({ index: 0, path: rule.path, namespaceSelector: createEmptySelector(rule.path) })],
   when: holdsOnlyIf(`${prefix}Requires, which Cilium 1.19 removed`, `${prefix}Requires applies and is not met`),
 })
 
-/** The documentation says that a named port ignores endPort, but the code makes a range. */
-const namedRanges = (rule: NetworkPolicyRule): NetworkPolicyRule => ({
+/**
+ * Models named ports with an endPort as a conditional rule for the range. Cilium's documentation says that endPort is
+ * ignored, but its code builds a range.
+ */
+const createNamedRangeRule = (rule: NetworkPolicyRule): NetworkPolicyRule => ({
   ...rule,
   ports: rule.ports.flatMap(port => (typeof port.port === 'string' && port.endPort ? { ...port, port: 1 } : [])),
   when: holdsOnlyIf('whether Cilium makes a range from a named port and endPort', 'the named port starts the range'),

@@ -1,4 +1,7 @@
-/** What kube-apiserver stores but the agent rejects (pkg/policy/api/rule_validation.go in Cilium 1.20). */
+/**
+ * Finds policies that kube-apiserver stores but the Cilium agent rejects (pkg/policy/api/rule_validation.go in Cilium
+ * 1.20).
+ */
 import { parseCidr } from '../../../kubernetes/cidr.ts'
 import type { StructReader } from '../../../objects/struct-reader.ts'
 import { PEER_LISTS } from './read-peers.ts'
@@ -11,10 +14,10 @@ export const SECTIONS = [
   { key: 'egress', direction: 'Egress', prefix: 'to', isDeny: false },
 ] as const
 
-/** undefined for a name. */
+/** Returns undefined for a named port. */
 export const parseCiliumPort = (text: string): number | undefined => (/^\d*$/.test(text) ? Number(text) : undefined)
 
-/** The first reason for which the whole object has no effect. */
+/** Returns the first reason why the agent rejects a spec. The whole object then has no effect. */
 export function findCiliumRejection(spec: StructReader, isClusterWide: boolean): string | undefined {
   const rules = SECTIONS.flatMap(({ key, prefix }) => spec.structs(key).map(rule => ({ rule, prefix })))
   if (rules.length === 0) return 'a spec has no rules'
@@ -49,6 +52,7 @@ function hasStrayExcept(item: StructReader): boolean {
   )
 }
 
+/** Returns why the agent rejects the layer 7 rules in an item of toPorts, if it does. */
 function rejectionOfProxy(group: StructReader, isIngress: boolean): string | undefined {
   const [hasHttp, hasDns] = ['http', 'dns'].map(key => (group.struct('rules')?.items(key).length ?? 0) > 0)
   const ports = group.structs('ports')

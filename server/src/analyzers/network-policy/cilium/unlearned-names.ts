@@ -32,7 +32,7 @@ export interface MissingDnsRule extends RuleOfPolicy {
 /** Lists where the dns rules are missing: at a rule for the DNS port in the same target, or else at toFQDNs. */
 export function listMissingDnsRules(context: PolicyContext): MissingDnsRule[] {
   if (!context.hasDeployed) return []
-  // A policy for the whole cluster can be in the gap of any namespace.
+  // An unread source for any namespace can contain a cluster-wide policy.
   const hasGap = mayBeInGap(context.cluster, CILIUM_KINDS.kinds)
   return getUnlearnedNames(context).flatMap(names => {
     const portRule = names.portRules.find(({ indexed }) => context.areTogether(indexed.object, names.indexed.object))
@@ -41,7 +41,7 @@ export function listMissingDnsRules(context: PolicyContext): MissingDnsRule[] {
   })
 }
 
-/** All policies of a cluster share its index, and so the result. */
+/** Keyed by the policy index, so all policies of a cluster share the result. */
 const cacheOfIndex = memoizeByObject((_index: PolicyIndex): { unlearnedNames?: UnlearnedNames[] } => ({}))
 
 function getUnlearnedNames(context: ClusterContext): UnlearnedNames[] {
@@ -50,6 +50,7 @@ function getUnlearnedNames(context: ClusterContext): UnlearnedNames[] {
   return cache.unlearnedNames
 }
 
+/** Lists the policies with toFQDNs for which no selected pod can have a dns rule from any policy. */
 function listUnlearnedNames(context: ClusterContext): UnlearnedNames[] {
   const policies = context.index.ofOtherKinds.filter(
     ({ api, policy }) => api === 'cilium' && !policy.extension?.rejection,
@@ -71,7 +72,10 @@ const mayHaveDnsRule = (indexed: IndexedPolicy): boolean =>
 export const hasNamesAsPeers = ({ action, peers }: NetworkPolicyRule): boolean =>
   !action && peers.some(({ target }) => target?.type === 'domain')
 
-/** Lists the pods of a policy in the files, or else one that represents all that it can select. None if it is for nodes. */
+/**
+ * Lists the known pods that a policy selects. The fallback is a sample pod that represents all pods it can select.
+ * Empty for a node policy.
+ */
 function listSelectedPods(indexed: IndexedPolicy, context: ClusterContext): PodEndpoint[] {
   const { cluster } = context
   const { podSelector, extension } = indexed.policy

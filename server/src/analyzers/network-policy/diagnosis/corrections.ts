@@ -1,6 +1,6 @@
 /**
- * The single changes that repair the parts of a rule which match nothing. `check` reports their mistakes, `explain`
- * names a rule that one of them makes match, and `allow` makes that change first.
+ * Finds single changes that repair a peer or port that matches nothing. `check` reports the mistake, `explain` names
+ * the rule that would match after the correction, and `allow` offers the correction first.
  */
 import type { Change } from '../../../yaml/change.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
@@ -23,7 +23,7 @@ import {
 } from './wanted-port.ts'
 
 export interface RuleCorrection {
-  /** What is wrong. */
+  /** The peer or port that has the mistake. */
   part: Peer | PolicyPort
   /** The rule after the change, with only the corrected peer, or only the corrected port. */
   corrected: NetworkPolicyRule
@@ -41,7 +41,10 @@ export interface SideOfConnection {
   port: Port
 }
 
-/** The corrections after which a rule of a NetworkPolicy allows a connection: of a peer, a port or both. Empty if none do. */
+/**
+ * Finds the corrections (to a peer, a port or both) after which a NetworkPolicy rule allows a connection. Empty if the
+ * rule already matches or cannot be corrected.
+ */
 export function findRuleCorrections(
   rule: NetworkPolicyRule,
   ends: SideOfConnection,
@@ -88,7 +91,10 @@ function listPortCorrections(
   return replacements.flatMap(replacement => (replacement ? correctPort(replacement, rule) : []))
 }
 
-/** If all ports of the pods are closed, the diagnosis names only the first, but any of them can be meant. */
+/**
+ * Chooses the replacement for a wrong port. A "closed" diagnosis only names the pods' first port, so the wanted port
+ * takes precedence if the pod serves it.
+ */
 function replaceDiagnosedPort(mistake: PortMistake, wanted: WantedPort, context: PolicyInCluster): PortReplacement {
   const { type, port, meant, isCertain } = mistake
   const isForWanted = type === 'closed' && isServedByPod(wanted, context)

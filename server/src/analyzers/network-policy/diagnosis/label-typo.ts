@@ -35,13 +35,16 @@ export function isSingleTypo({ written, meant }: LabelTypo): boolean {
   return !/\d/.test(written[part]) && editDistance(written[part], meant[part], 1) !== undefined
 }
 
-/** A typo in one key or value, while one of the sets meets all other conditions. A single typo wins over other typos. */
+/**
+ * Finds a typo in one key or value of a selector, given a candidate label set that meets all other conditions. A typo
+ * of one edit (`isSingleTypo`) takes precedence.
+ */
 export function findLabelTypo(selector: LabelSelector, candidates: Iterable<Labels>): LabelTypo | undefined {
   let firstTypo: LabelTypo | undefined
   for (const labels of candidates) {
     for (const written of selector.matchLabels) {
       const [key, value] = written
-      if (labels.get(key) === value || !othersHold(selector, key, labels)) continue
+      if (labels.get(key) === value || !meetsOtherConditions(selector, key, labels)) continue
       const meant = findSimilarLabel(written, labels)
       const typo = meant && { at: [...selector.path, 'matchLabels', key], written, meant }
       if (typo && isSingleTypo(typo)) return typo
@@ -73,7 +76,7 @@ function isVariant(firstName: string, secondName: string): boolean {
 const SHORT = 3
 
 /** Whether the labels meet all conditions except the label `key`. */
-function othersHold({ matchLabels, matchExpressions }: LabelSelector, key: string, labels: Labels): boolean {
+function meetsOtherConditions({ matchLabels, matchExpressions }: LabelSelector, key: string, labels: Labels): boolean {
   for (const [otherKey, value] of matchLabels) if (otherKey !== key && labels.get(otherKey) !== value) return false
   return matchExpressions.every(requirement => meetsRequirement(labels, requirement))
 }

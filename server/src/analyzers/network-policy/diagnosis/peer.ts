@@ -1,4 +1,4 @@
-/** Why a peer matches no pods. */
+/** Diagnoses why a peer matches no pods. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
@@ -17,12 +17,12 @@ type SelectorField = 'podSelector' | 'namespaceSelector'
 export type PeerMistake =
   | PodSelectorMistake
   | { type: 'namespace-typo'; typo: LabelTypo; field: 'namespaceSelector' }
-  /** It misspells a name of the cluster DNS. */
+  /** The peer misspells the namespace or pod label of the cluster DNS. */
   | { type: 'dns-typo'; typo: LabelTypo; field: SelectorField }
-  /** It has no namespaceSelector, and only this other namespace has such pods. */
+  /** The peer has no namespaceSelector, but the matching pods are all in this other namespace. */
   | { type: 'elsewhere'; namespace: string }
 
-/** undefined if the peer matches a pod, or nothing shows what it was meant for. */
+/** Returns the peer's mistake, or undefined if the peer matches a pod or its intent cannot be guessed. */
 export function diagnosePeer(peer: Peer, rule: NetworkPolicyRule, context: PolicyInCluster): PeerMistake | undefined {
   return findDnsTypo(peer, context) ?? findNamespaceTypo(peer, context) ?? diagnosePods(peer, rule, context)
 }
@@ -62,7 +62,10 @@ function isUsed([key, value]: Label, { namespaces, workloads, workloadsIn }: Man
   return [...namespaces.values(), ...workloads].some(({ labels }) => labels.get(key) === value)
 }
 
-/** The label "name" is left to netpol/namespace-label-unknown. */
+/**
+ * Finds a typo in a namespaceSelector that matches no known namespace. The label "name" is left to
+ * netpol/namespace-label-unknown.
+ */
 function findNamespaceTypo({ namespaceSelector: selector }: Peer, context: PolicyInCluster): PeerMistake | undefined {
   if (!selector || selector.incomplete || selectsAll(selector) || selector.matchLabels.has('name')) return undefined
   const { cluster, lookup } = context
@@ -86,13 +89,19 @@ function diagnosePods(peer: Peer, rule: NetworkPolicyRule, context: PolicyInClus
   return { ...mistake, isCertain: !isAdmittedAlready(correctedPeer, rule, context) }
 }
 
-/** Every cluster has a DNS, even if the files show only other workloads of its namespace. */
+/**
+ * Checks whether a peer selects the cluster DNS, which exists even if the files show only other workloads in
+ * kube-system.
+ */
 const isForClusterDns = ({ podSelector, namespaceSelector }: Peer, { cluster }: PolicyInCluster): boolean =>
   podSelector !== undefined &&
   isDnsSelector(podSelector) &&
   (!namespaceSelector || selectsLabels(namespaceSelector, cluster.namespaceLabels('kube-system')))
 
-/** A rule that lists both "boat" and "boats" means two programs. */
+/**
+ * Checks whether the rule already allows the corrected peer's pods. A rule that lists both "boat" and "boats" probably
+ * means two applications.
+ */
 function isAdmittedAlready(correctedPeer: Peer, { peers }: NetworkPolicyRule, context: PolicyInCluster): boolean {
   const admittedPods = new Set(peers.flatMap(peer => podsMatchingPeer(peer, context)))
   return podsMatchingPeer(correctedPeer, context).every(pod => admittedPods.has(pod))

@@ -1,4 +1,4 @@
-/** Why a podSelector matches no pods. It is the part that a policy's own selector and its peers have in common. */
+/** Diagnoses why a podSelector matches no pods. Used for both spec.podSelector and peers. */
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { findNumberedLabels, labelsOfRunningPods, VARYING_LABELS } from '../../../cluster/pod-labels.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
@@ -9,11 +9,11 @@ import type { ClusterContext } from '../pod-policies.ts'
 import { findLabelTypo, isSingleTypo, type LabelTypo } from './label-typo.ts'
 
 export type PodSelectorMistake =
-  /** It has the labels in this workload's own metadata, which its pods do not have. */
+  /** The selector matches the workload's own metadata.labels, but not its pod template. */
   | { type: 'owner'; workload: Workload }
-  /** Its label `key` asks for a Job with the name of this CronJob, whose Jobs have a number after that name. */
+  /** The job-name label `key` has this CronJob's name as its value, but the names of its Jobs have a numeric suffix. */
   | { type: 'cron-job'; workload: Workload; key: string }
-  /** `isCertain`: the labels can hardly be those of other pods. */
+  /** `isCertain`: the selector is unlikely to be intended for other pods. */
   | { type: 'pod-typo'; typo: LabelTypo; isCertain: boolean }
 
 /** Whether a selector asks for a label, and certainly matches no workload that the files have in these namespaces. */
@@ -26,13 +26,16 @@ export function matchesNoWorkload(
   return namespaces.every(name => !lookup.hasOpenLabels(name) && lookup.workloads(name, selector).length === 0)
 }
 
-/** A selector that is empty or only excludes labels is for most pods. */
+/** Checks whether a selector requires a label. A selector that is empty or only excludes labels matches most pods. */
 export const asksForLabel = (selector: LabelSelector): boolean =>
   !selector.incomplete &&
   !selectsAll(selector) &&
   (selector.matchLabels.size > 0 || !selector.matchExpressions.every(isExclusion))
 
-/** undefined if the selector matches a workload, or nearly matches none: operators and other files may create its pods. */
+/**
+ * Returns the likely mistake in a podSelector that matches no workload. Without a near match it returns undefined,
+ * because operators and other files may create the pods.
+ */
 export function diagnosePodSelector(
   selector: LabelSelector,
   namespaces: readonly string[],
@@ -45,7 +48,8 @@ export function diagnosePodSelector(
   if (inhabited.length === 0 || !matchesNoWorkload(selector, inhabited, context)) return undefined
   const owner = inhabited.flatMap(name => lookup.owners(name, selector)).find(({ kind }) => kind !== 'Pod')
   if (owner) return { type: 'owner', workload: owner }
-  // A gap can have pods with similar labels, but hardly pods with the labels of another workload.
+  // Do not guess a typo if an unread source may have pods with similar labels. The check above is safe, because such
+  // pods hardly have another workload's labels.
   if (inhabited.some(name => mayBeInGap(cluster, WORKLOAD_KINDS, name))) return undefined
   const typo = findLabelTypo(selector, listPodLabels(inhabited, context))
   return typo && { type: 'pod-typo', typo, isCertain: isSingleTypo(typo) }

@@ -1,4 +1,4 @@
-/** Why a policy selects no pods. No error ever shows this, because the pods that it was written for stay open. */
+/** Diagnoses why a policy selects no pods. Such a policy fails silently: the intended pods stay open. */
 
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
@@ -19,10 +19,13 @@ export type PolicySelectorMistake =
   | PodSelectorMistake
   /** kustomize adds a label to the selector, but to no pod. */
   | { type: 'added-label'; label: Label; addedBy: AddedLabels }
-  /** The policy has the name of this workload, which no policy is written for. */
+  /** The policy is named after this workload, which has no policy of its own. */
   | { type: 'namesake'; workload: Workload }
 
-/** The cause that explains most comes first: an added label also hides every other difference. */
+/**
+ * Returns the most likely mistake in spec.podSelector. A label added by kustomize takes precedence, because it masks
+ * every other mismatch.
+ */
 export function diagnosePolicySelector(context: PolicyInCluster): PolicySelectorMistake | undefined {
   const { policy } = context
   if (policy.metadata.incomplete) return undefined
@@ -33,7 +36,10 @@ export function diagnosePolicySelector(context: PolicyInCluster): PolicySelector
   return workload ? { type: 'namesake', workload } : mistake
 }
 
-/** Gaps and operators cannot supply pods with this label, because kustomize does not label their pods. */
+/**
+ * Finds a label that kustomize adds to the selector, but that no pod has. Pods from operators or unread sources cannot
+ * have it either, because kustomize does not label them.
+ */
 function findAddedLabel({ policy, object, cluster }: PolicyInCluster): PolicySelectorMistake | undefined {
   const { matchLabels, path, incomplete } = policy.podSelector
   if (incomplete) return undefined
@@ -53,7 +59,10 @@ function findAddedLabel({ policy, object, cluster }: PolicyInCluster): PolicySel
 const collectPodLabels = ({ workloads }: ManifestCluster): ReadonlySet<string> =>
   new Set(workloads.flatMap(({ labels }) => Array.from(labels, formatLabelEntry)))
 
-/** The workload that a policy without pods was written for: it has the policy's name, or the name that the selector asks for. */
+/**
+ * Guesses by name which workload a policy that selects no pods was intended for. The workload has the policy's name, or
+ * the name in the selector's unmatched labels.
+ */
 export function findMissedNamesake(context: PolicyInCluster): Workload | undefined {
   const { policy, object, cluster, areTogether = areInOneFile } = context
   const { podSelector, metadata } = policy
@@ -63,17 +72,21 @@ export function findMissedNamesake(context: PolicyInCluster): Workload | undefin
   const workloads = cluster.workloadsIn(namespace).filter(workload => !isFragment(workload))
   const isOpen = (workload: Workload) => !hasUnknownChanges(workload.object) && !hasPolicyOfItsOwn(workload, context)
   const withSameName = workloads.filter(workload => workload.name === metadata.name)
-  // A gap may have the pods, unless the policy comes with a workload of its name.
+  // An unread source may have the selected pods, so only accept a workload of the same name that is deployed with the
+  // policy.
   if (mayBeInGap(cluster, WORKLOAD_KINDS, namespace))
     return withSameName.find(workload => areTogether(object, workload.object) && isOpen(workload))
   return withSameName.find(isOpen) ?? workloads.find(workload => asksForName(podSelector, workload) && isOpen(workload))
 }
 
-/** Other workloads need labels for their own selector. Without any, they are patches, which kube-apiserver would reject. */
+/**
+ * Checks whether a workload is only a patch. Apart from Pods, Jobs and CronJobs, kube-apiserver rejects workloads
+ * without pod labels.
+ */
 const isFragment = ({ kind, labels }: Workload): boolean =>
   labels.size === 0 && !['Pod', 'Job', 'CronJob'].includes(kind)
 
-/** An invalid label is an error of its own. */
+/** Invalid labels are reported separately. */
 const hasValidLabels = ({ matchLabels }: LabelSelector): boolean =>
   [...matchLabels].every(([key, value]) => isLabelKey(key) && isLabelValue(value))
 
@@ -83,7 +96,7 @@ function asksForName({ matchLabels }: LabelSelector, { name, labels }: Workload)
   return unmetLabels.length > 0 && unmetLabels.every(([, value]) => value === name)
 }
 
-/** A default deny does not count. */
+/** Checks whether a policy selects the workload by label. A default deny does not count. */
 const hasPolicyOfItsOwn = (workload: Workload, context: PolicyInCluster): boolean =>
   selectPolicies(runningPodOfWorkload(workload, context), context.index).some(
     ({ indexed: { policy } }) => policy.podSelector.incomplete || asksForLabel(policy.podSelector),

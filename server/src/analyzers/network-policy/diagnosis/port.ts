@@ -1,4 +1,4 @@
-/** Why a port of a rule matches nothing that its destinations serve. */
+/** Diagnoses why a rule's port matches no port that its destinations serve. */
 
 import { readPodSettings } from '../../../cluster/read-settings.ts'
 import type { Service, ServicePort, Workload } from '../../../cluster/workload.ts'
@@ -31,8 +31,11 @@ export interface ExposedPort {
 
 export interface PortMistake {
   /**
-   * service: it is the port of the Service, and not of its pods. spare: the same, but the rule also has that of the pods.
-   * typo: it is one edit from the port of the pods. closed: no rule allows any port that the pods expose.
+   * What is wrong with the rule's port:
+   *   service: it is the Service's port instead of the targetPort.
+   *   spare: the same, but the rule also allows the targetPort.
+   *   typo: it is one edit away from the targetPort.
+   *   closed: no rule allows any port that the pods expose.
    */
   type: 'service' | 'spare' | 'typo' | 'closed'
   port: PolicyPort
@@ -41,7 +44,10 @@ export interface PortMistake {
   isCertain: boolean
 }
 
-/** Only for single numbers. Programs listen on ports that they do not declare, so a Service has to show what was meant. */
+/**
+ * Finds the mistakes in a rule's port numbers; names and ranges are skipped. Containers can listen on undeclared ports,
+ * so a mistake needs a Service that shows the intended port.
+ */
 export function diagnosePorts(rule: NetworkPolicyRule, context: PolicyInCluster): PortMistake[] {
   if (rule.incomplete || context.policy.podSelector.incomplete) return []
   if (rule.direction === 'Egress' && rule.ports.length > 1 && rule.peers.some(isEveryPod)) return []
@@ -54,7 +60,10 @@ export function diagnosePorts(rule: NetworkPolicyRule, context: PolicyInCluster)
     .flatMap(port => findServicePort(port, destinations, context) ?? findWrongNumber(port, destinations, context) ?? [])
 }
 
-/** The single numbers of a rule that none of its destinations serves. Empty unless the files have all destinations. */
+/**
+ * Lists the rule's port numbers (not names or ranges) that no destination serves. Empty unless all destinations are in
+ * the files.
+ */
 export function listUnservedPorts(rule: NetworkPolicyRule, context: PolicyInCluster): PolicyPort[] {
   if (rule.incomplete || context.policy.podSelector.incomplete) return []
   const pods = destinationsOfRule(rule, context)
@@ -77,7 +86,7 @@ const isEveryPod = ({ namespaceSelector, podSelector }: Peer): boolean =>
   namespaceSelector !== undefined &&
   [namespaceSelector, podSelector].every(selector => !selector || selectsAll(selector))
 
-/** The ports of all Services that select one of the pods. Many policies are for the same pods. */
+/** Lists the ports of all Services that select one of the pods. Cached, because many policies select the same pods. */
 function listExposedPorts(pods: readonly Workload[], context: PolicyInCluster): readonly ExposedPort[] {
   const cache = context.cluster.memo(createExposedPortCache)
   const exposedPorts = cache.get(pods) ?? pods.flatMap(pod => listExposedPortsOfPod(pod, context))
@@ -88,7 +97,7 @@ function listExposedPorts(pods: readonly Workload[], context: PolicyInCluster): 
 const createExposedPortCache = () => new WeakMap<readonly Workload[], readonly ExposedPort[]>()
 
 export function listExposedPortsOfPod(pod: Workload, { lookup }: PolicyInCluster): ExposedPort[] {
-  const services = lookup.services(pod.namespace, pod.labels).filter(service => isBehind(pod, service))
+  const services = lookup.services(pod.namespace, pod.labels).filter(service => isSelectedByService(pod, service))
   return services.flatMap(service =>
     service.ports.flatMap(servicePort => {
       const number = targetPortNumber(servicePort, pod)
@@ -97,7 +106,7 @@ export function listExposedPortsOfPod(pod: Workload, { lookup }: PolicyInCluster
   )
 }
 
-const isBehind = ({ labels }: Workload, { selector, incomplete }: Service): boolean =>
+const isSelectedByService = ({ labels }: Workload, { selector, incomplete }: Service): boolean =>
   !incomplete && selector.size > 0 && [...selector].every(([key, value]) => labels.get(key) === value)
 
 /** Whether a container declares the port, or a Service sends to it. */
@@ -109,6 +118,7 @@ function isServed(port: PolicyPort, { pods, exposedPorts }: Destinations): boole
   )
 }
 
+/** Detects a rule that lists a Service's port, although policies see the targetPort. */
 function findServicePort(
   port: PolicyPort,
   { rule, exposedPorts }: Destinations,
@@ -123,6 +133,7 @@ function findServicePort(
   return { type, port, meant, isCertain: !selectsWholeNamespace(rule, context) }
 }
 
+/** Detects the mistakes "typo" and "closed". Returns undefined if a workload's configuration mentions the number. */
 function findWrongNumber(
   port: PolicyPort,
   destinations: Destinations,
@@ -151,7 +162,10 @@ function namesKnownPods({ rule, pods }: Destinations, context: PolicyInCluster):
   return pods.every(pod => !context.lookup.hasIncomplete(pod.namespace) && !isDecidedElsewhere(pod, 'Ingress', context))
 }
 
-/** Whether another policy lists the port for its own clients. The number in this ingress rule is then for something else. */
+/**
+ * Checks whether another policy already opens the exposed port. If so, the similar number in this ingress rule is
+ * probably not a typo.
+ */
 function isOpenedByOtherPolicy(
   exposed: ExposedPort,
   { direction }: NetworkPolicyRule,
@@ -167,7 +181,10 @@ function isOpenedByOtherPolicy(
   )
 }
 
-/** Whether the policies at the rule's end deny the port for a connection that the rule is for. */
+/**
+ * Checks whether the exposed port is denied, in the rule's direction, between a selected pod and one of the rule's
+ * peers.
+ */
 function isClosedToPeers(exposed: ExposedPort, rule: NetworkPolicyRule, context: PolicyInCluster): boolean {
   const port = { protocol: exposed.servicePort.protocol, port: exposed.number }
   const destination = runningPodOfWorkload(exposed.pod, context)
@@ -178,7 +195,7 @@ function isClosedToPeers(exposed: ExposedPort, rule: NetworkPolicyRule, context:
   return listSampleSources(rule, exposed.pod.namespace, context).some(source => isDenied(destination, source))
 }
 
-/** A pod for each peer of an ingress rule. For addresses, and for a rule without peers, it is one that no rule names. */
+/** Returns a sample source for each peer of an ingress rule. A rule without peers gets a pod that no rule names. */
 function listSampleSources({ peers }: NetworkPolicyRule, namespace: string, context: PolicyInCluster): Endpoint[] {
   if (peers.length === 0) return [UNMATCHED_PEERS.cluster]
   return peers.map(peer => {

@@ -31,8 +31,9 @@ export interface PortReplacement {
 }
 
 /**
- * An unknown name can also be a port that is disabled, such as "metrics". So it must be similar to the name of the wanted
- * port, or else the rule must have no other port, and no other rule of the policy may be for the wanted port.
+ * Finds an unknown port name that was probably intended for the wanted port. An unknown name can also be a disabled
+ * port, such as "metrics". So the name must resemble the wanted port's name, or else be the rule's only port while no
+ * rule of the policy lists the wanted port.
  */
 export function findWrongPortName(
   rule: NetworkPolicyRule,
@@ -52,7 +53,7 @@ export function findWrongPortName(
   return misnamed && { port: misnamed.port, meant, evidence: misnamed.wide ? 'weak' : 'warning' }
 }
 
-/** A number that is one edit from the wanted port, while the pods serve only the wanted port. */
+/** Finds a port number that no destination serves, and that is one edit away from the wanted port, which is served. */
 export function findMistypedPortNumber(
   rule: NetworkPolicyRule,
   wanted: WantedPort,

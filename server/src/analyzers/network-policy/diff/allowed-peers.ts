@@ -1,4 +1,4 @@
-/** What a pod is connected to in one version. */
+/** Lists the peers that a pod can connect with in one version (before or after the change). */
 import type { AllowedPeers } from '../../../api/diff.ts'
 import type { PortRange } from '../../../api/explanation.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -23,7 +23,7 @@ export interface View {
   evaluator: Evaluator
 }
 
-/** Most diffs need neither. */
+/** Computed lazily, because most diffs need neither view. */
 export type Views = Versions<() => View>
 
 export const createVersionViews = (everyEnd: readonly EndClass[], versions: Versions<NetworkVersion>): Views =>
@@ -41,9 +41,9 @@ export interface Link {
   members: readonly Member[]
   addresses: readonly AddressGroup[]
   ports: PortRange[]
-  /** Equal for equal ports. */
+  /** `ports`, serialized for grouping. */
   portsKey: string
-  /** What the pod's own side depends on. */
+  /** The unknown facts that the verdict on the pod's own side depends on. */
   gap: string | undefined
 }
 
@@ -54,12 +54,19 @@ const allowedBy = memoizeByObject((egress: SideDecision) =>
   }),
 )
 
-/** `side` is that of `pod`. */
+/**
+ * Evaluates egress and ingress for a connection. `pod` is the source if `side` is "egress", and otherwise the
+ * destination.
+ */
 export function decideBothSides(pod: Endpoint, side: TrafficSide, peer: Endpoint, evaluator: Evaluator) {
   const [from, to] = side === 'egress' ? [pod, peer] : [peer, pod]
   return { egress: evaluator.side('egress', from, to), ingress: evaluator.side('ingress', from, to) }
 }
 
+/**
+ * Lists the pod classes and address groups that `pod` can reach (egress) or be reached by (ingress), with the allowed
+ * ports.
+ */
 export function listPeerLinks(pod: PodEndpoint, side: TrafficSide, { version, ends, evaluator }: View): Link[] {
   const linkTo = (peer: Endpoint, members: Link['members'], addresses: Link['addresses']): Link => {
     const sides = decideBothSides(pod, side, peer, evaluator)

@@ -1,4 +1,4 @@
-/** The closed connections that the settings of workloads ask for. */
+/** Finds closed connections that a workload still needs, because its configuration names the destination's Service. */
 import type { BrokenCall } from '../../../api/diff.ts'
 import type { PortRange } from '../../../api/explanation.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
@@ -31,7 +31,10 @@ export function listBrokenCalls(
   return distinctBy(calls, call => JSON.stringify(call))
 }
 
-/** A workload's own address in its settings is not a call: it is usually the address that the workload advertises. */
+/**
+ * Groups the configured calls by client. A workload's own address is skipped, because it is usually an advertised
+ * address and not a call.
+ */
 function groupCallsByClient(cluster: ManifestCluster) {
   const connections = cluster.memo(listConfiguredCalls).flatMap(call => {
     const ofCall = listConnectionsOfCall(call, cluster).map(({ to, port }) => ({ ...call, to, port }))

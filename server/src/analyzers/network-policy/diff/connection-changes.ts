@@ -1,4 +1,4 @@
-/** The connections that open and close. */
+/** The entry point of `diff` for network policies: lists the connections that a change opens and closes. */
 
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { mapVersions } from '../../../objects/changes.ts'

@@ -27,12 +27,12 @@ export interface DangerContext extends Comparison {
   removedNamespaces: ReadonlySet<string>
 }
 
-/** One subject with all peers that have the same change. */
+/** One selected end with all peers that have the same change. */
 export interface RowWithAddresses extends Row {
   groups: AddressGroup[]
 }
 
-/** The changes on one side of a subject. */
+/** The changes on one side of a selected end. */
 interface SideChanges {
   selectedEnd: EndClass
   side: TrafficSide
@@ -43,12 +43,12 @@ interface SideChanges {
 
 interface Danger {
   sides: readonly TrafficSide[]
-  /** Follows "can". */
+  /** A verb phrase that follows "can" in the message. */
   text: string
   findRows(changes: SideChanges, context: DangerContext): readonly Row[]
 }
 
-/** A row gets the first danger that it has. */
+/** In order of precedence: a row gets the first danger that applies. */
 const DANGERS: readonly Danger[] = [
   { sides: ['egress'], text: 'reach the internet', findRows: findInternetRows },
   { sides: ['ingress'], text: 'be reached from the internet', findRows: findInternetRows },
@@ -73,7 +73,10 @@ export function* findDangers(rows: readonly RowWithAddresses[], context: DangerC
   return new Map(dangerousRows.toReversed())
 }
 
-/** Pods that no file shows count as existing, because their workloads may be in another repository. */
+/**
+ * Checks whether the row's selected pods are assumed to exist. Pods that are in no file usually count, because their
+ * workloads may be in another repository.
+ */
 function isExistingSelectedEnd(row: Row, context: DangerContext): boolean {
   const { members } = row.selectedEnd
   if (members.some(({ pod }) => pod.workload)) return true
@@ -85,15 +88,18 @@ function isExistingSelectedEnd(row: Row, context: DangerContext): boolean {
   )
 }
 
-/** Whether only templates outside any chart isolated the subject. The templates of a chart are rendered before they get here. */
+/**
+ * Checks whether only unrendered templates isolated the selected end. Those are outside any chart, because charts are
+ * rendered earlier.
+ */
 function isOnlyInTemplates(row: Row, context: DangerContext): boolean {
   const policies = isolatingIn('before', row, context)
   return policies.length > 0 && policies.every(({ object }) => object.document.template)
 }
 
 /**
- * Whether only a new selector names the subject, and its earlier policies are gone. The pods that the baseline names
- * have the danger of that removal, so adding a selector must not add another.
+ * Checks whether the selected end is only inferred from a new selector, and its earlier policies no longer isolate it.
+ * That danger is already reported for the baseline's pods, so the new selector must not add a duplicate.
  */
 function isNamedAfterLosingPolicies(row: Row, context: DangerContext): boolean {
   const { inNamespace, ofOtherKinds } = context.before.evaluator.index
@@ -119,15 +125,19 @@ const DNS_PORTS = toPortSet([
 ])
 
 /**
- * Egress to any address on the DNS ports is the usual way to write "any resolver". If it counted as the first connection with
- * the internet, adding it would fail, and the first real port would pass.
+ * Checks whether a port set counts as a connection with the internet. Egress on the DNS ports does not, because that is
+ * the usual way to allow any resolver. Otherwise adding the DNS rule would be flagged, and the first real port would
+ * not.
  */
 const HAS_CONNECTION: Record<TrafficSide, (ports: PortSet<unknown>) => boolean> = {
   egress: ports => subtractPorts(ports, DNS_PORTS).length > 0,
   ingress: ports => ports.length > 0,
 }
 
-/** Finds the rows that give the subject its first connection with the internet, or one on all ports. */
+/**
+ * Finds the rows that connect the selected end with the internet for the first time, or for the first time on all
+ * ports.
+ */
 function findInternetRows(changes: SideChanges, context: DangerContext): readonly Row[] {
   const candidates = changes.opening.filter(({ groups }) => groups.length > 0)
   if (candidates.length === 0) return []
@@ -159,7 +169,10 @@ function listAddressPorts(
 
 const groupKey = ({ example: { title, ip } }: AddressGroup): string => `${title} ${ip?.family} ${ip?.value}`
 
-/** Half of IPv4, since two halves are a common way around checks for 0.0.0.0/0, or as much as the global part of IPv6. */
+/**
+ * Checks whether the addresses count as the internet: all DNS names, half of IPv4 (two halves are a common way around
+ * checks for 0.0.0.0/0), or the size of the global IPv6 range.
+ */
 function coversInternet(groups: readonly AddressGroup[]): boolean {
   if (groups.some(({ example }) => example.type === 'address' && example.hostName === '*')) return true
   const ranges = groups.flatMap(group => group.ranges)
@@ -180,7 +193,9 @@ function findMetadataRows({ opening }: SideChanges): readonly Row[] {
   )
 }
 
-/** Finds the rows that open an isolated subject to every pod: on all ports, or on a port that only selected pods could use. */
+/**
+ * Finds the rows that open an isolated end to every pod: on all ports, or on a port that was restricted to some pods.
+ */
 function findEveryPodRows({ selectedEnd, opening }: SideChanges, context: DangerContext): readonly Row[] {
   const candidates = opening.filter(({ pods }) => pods.length > 0)
   if (!candidates[0] || isolatingIn('before', candidates[0], context).length === 0) return []
@@ -195,7 +210,10 @@ function findEveryPodRows({ selectedEnd, opening }: SideChanges, context: Danger
   )
 }
 
-/** Lists the distinct port sets on which the subject admits other pods. Selectors do not apply to peers with hostNetwork. */
+/**
+ * Lists the distinct port sets on which the selected end admits other pods. hostNetwork peers are skipped, because
+ * selectors do not apply to them.
+ */
 function listAdmittedPorts(selectedEnd: EndClass, version: Version, { views }: DangerContext): PortSet<unknown>[] {
   const { ends, evaluator } = views[version]()
   const peers = ends.map(end => end[version]).filter(({ hostNetwork }) => !hostNetwork)

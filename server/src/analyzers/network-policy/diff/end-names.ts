@@ -10,11 +10,15 @@ import { formatPodNamespace } from './unseen-pods.ts'
 export type PeerName = Pick<AllowedPeers, 'name' | 'hasException'>
 
 export interface PodNamer {
-  /** Few words for each part of these pods: "every pod in shop but shop/db", "ops/backup". */
+  /** Summarizes the pods as a few names: "every pod in shop but shop/db", "ops/backup". */
   namesOf(members: readonly Member[]): PeerName[]
   endOf(members: readonly Member[]): ConnectionEnd
 }
 
+/**
+ * Creates a formatter for subsets of `everyMember`. It writes "every pod but …" where that is shorter than listing the
+ * pods.
+ */
 export function createPodNamer(everyMember: readonly Member[]): PodNamer {
   // A pod with hostNetwork counts as its node, so it is not an exception to "every pod".
   const podNetwork = everyMember.filter(({ pod }) => !pod.hostNetwork)
@@ -58,10 +62,13 @@ function without(members: readonly Member[], excluded: readonly Member[]): Membe
   return members.filter(member => !excludedSet.has(member))
 }
 
-/** It represents the pods of its namespace that no selector tells apart. */
+/** Checks whether the member is the placeholder for all pods of a namespace that no selector distinguishes. */
 export const isWithoutLabels = ({ pod }: Member): boolean => !pod.workload && pod.labels.size === 0
 
-/** "pods with app=web" already includes "pods with app=web and tier=front". */
+/**
+ * Returns the members' titles without redundant ones: "pods with app=web" already includes "pods with app=web and
+ * tier=front".
+ */
 function titlesOf(members: readonly Member[]): string[] {
   const selectors = members.filter(({ selects }) => selects)
   const isIncluded = ({ pod, selects }: Member) =>

@@ -1,4 +1,4 @@
-/** The pods of two versions, paired by name and grouped by what policies can tell apart. */
+/** Pairs the pods of two versions by name, and groups them into equivalence classes that no policy can distinguish. */
 import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
@@ -17,16 +17,16 @@ import { createUnseenPods, type UnseenPod } from './unseen-pods.ts'
 export interface NetworkVersion {
   cluster: ManifestCluster
   evaluator: Evaluator
-  /** Those that have policies. */
+  /** The namespaces that have policies. */
   namespaces: readonly string[]
 }
 
 /** A workload, or pods that no file shows. */
 export interface Member extends Pick<UnseenPod, 'selects' | 'namedBy'> {
   title: string
-  /** In the new version, if that has it. */
+  /** Taken from the new version, unless the pod was removed. */
   pod: PodEndpoint
-  /** Set if the other version lacks it. */
+  /** Set for an added or removed workload. */
   onlyIn?: Version
 }
 
@@ -34,11 +34,14 @@ export interface Member extends Pick<UnseenPod, 'selects' | 'namedBy'> {
 export interface EndClass extends Versions<PodEndpoint> {
   members: Member[]
   onlyIn: Version | undefined
-  /** What has changed about the pods themselves, as far as a policy can see it. */
+  /** The changes to the pods or their Namespace that can affect a policy's verdict. */
   suspects: Suspect[]
 }
 
-/** `asked`: ends that get classes of their own. */
+/**
+ * Groups the workloads and placeholder pods of both versions into classes. Each added, removed or changed workload gets
+ * its own class, and so do the ends in `asked`.
+ */
 export function buildEndClasses(versions: Versions<NetworkVersion>, asked: readonly Endpoint[]): EndClass[] {
   const workloads = mapVersions(version => podsByTitle(versions[version].cluster))
   const paired = [...new Set([...workloads.after.keys(), ...workloads.before.keys()])].map(title => {
@@ -47,9 +50,9 @@ export function buildEndClasses(versions: Versions<NetworkVersion>, asked: reado
     const member: Member = { title, pod, ...(!(before && after) && { onlyIn: after ? 'after' : 'before' }) }
     return { member, before: before ?? pod, after: pod }
   })
-  const unseen = unseenIn(versions, [...workloads.before.values(), ...workloads.after.values()]).map(standIn => ({
+  const unseen = listUnseenPods(versions, [...workloads.before.values(), ...workloads.after.values()]).map(standIn => ({
     member: { ...standIn, title: standIn.pod.title } as Member,
-    ...mapVersions(version => inCluster(withUnselectedAccount(standIn.pod), versions[version].cluster)),
+    ...mapVersions(version => withClusterLabels(withUnselectedAccount(standIn.pod), versions[version].cluster)),
   }))
   const podVersions = [...paired, ...unseen]
   const pods = mapVersions(version => podVersions.map(versionedPod => versionedPod[version]))
@@ -80,7 +83,8 @@ function podsByTitle(cluster: ManifestCluster): Map<string, PodEndpoint> {
   return new Map(formatUniqueWorkloadTitles(workloads).map((title, i) => [title, pods[i] as PodEndpoint]))
 }
 
-function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEndpoint[]): UnseenPod[] {
+/** Creates placeholders for pods that are in no file: the cluster DNS, pods that selectors name, and all other pods. */
+function listUnseenPods(versions: Versions<NetworkVersion>, workloads: readonly PodEndpoint[]): UnseenPod[] {
   const both = VERSIONS.map(version => versions[version])
   const known = [
     ...workloads,
@@ -102,13 +106,17 @@ function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEnd
   ]
 }
 
-/** It has exactly the labels that are known. Otherwise nearly every entry would depend on them. */
-const inCluster = (pod: PodEndpoint, cluster: ManifestCluster): PodEndpoint => ({
+/**
+ * Adds one version's namespace labels to a placeholder pod, and treats its labels as complete. Otherwise nearly every
+ * entry would depend on unknown labels.
+ */
+const withClusterLabels = (pod: PodEndpoint, cluster: ManifestCluster): PodEndpoint => ({
   ...pod,
   unknown: false,
   namespaceLabels: new Map([...pod.namespaceLabels, ...(cluster.namespaces.get(pod.namespace)?.labels ?? [])]),
 })
 
+/** Lists the fields of a changed workload that may have changed its connections, the most likely first. */
 function podSuspects({ before, after: { workload, labels, ports } }: Versions<PodEndpoint>): Suspect[] {
   if (!workload) return []
   const { object, podPath } = workload

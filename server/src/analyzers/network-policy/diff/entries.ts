@@ -1,4 +1,4 @@
-/** Pairs of ends with the same change and the same cause are one entry. */
+/** Merges the pairs of ends that have the same change and the same cause into one diff entry. */
 import type { ConnectionChange, ConnectionEnd } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
@@ -34,7 +34,7 @@ interface ExplainedRow extends IsolatedRow {
   isDeselected: boolean
 }
 
-/** One subject with all peers that have the same change. */
+/** One selected end with all peers that have the same change. */
 interface JoinedRow extends ExplainedRow {
   outside: ConnectionEnd | undefined
   isolated: IsolatedPods | undefined
@@ -43,7 +43,7 @@ interface JoinedRow extends ExplainedRow {
 
 type NumberOf = (item: object | undefined) => number
 
-/** First joins the peers of each subject, and then the subjects that have the same peers. */
+/** Merges rows in two passes: first the peers of each selected end, then the selected ends that have the same peers. */
 export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): Task<Entry[]> {
   const numbers = new Map<object | undefined, number>(context.kept.map((end, i) => [end, i]))
   const numberOf: NumberOf = item => getOrAdd(numbers, item, numbers.size)
@@ -83,7 +83,9 @@ export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): T
 
 const portsKey = memoizeByObject(({ side, before, after }: PortChange) => JSON.stringify([side, before, after]))
 
-/** Leaves out the rows that nothing in the files causes. */
+/**
+ * Annotates each row with its causes and the unknowns that it depends on. Drops rows that have no cause in the files.
+ */
 function explainRows(rows: readonly Row[], context: Context, numberOf: NumberOf): ExplainedRow[] {
   const influencesOn = memoize(({ differences }: PortChange) =>
     VERSIONS.toReversed().flatMap(version =>
@@ -120,7 +122,7 @@ function explainRows(rows: readonly Row[], context: Context, numberOf: NumberOf)
 const isUpToPlugin = ({ change, pods }: Row): boolean =>
   change.dependsOn.length > 0 && pods.length > 0 && pods.every(({ after }) => after.hostNetwork)
 
-/** Whether the same changes for the pods without labels in the namespaces of the row's peers. */
+/** Checks whether unlabeled pods in the namespaces of the row's peers have the same port change. */
 function isLikeNeighbors({ change, pods }: Row, rowsOfSelectedEnd: readonly Row[]): boolean {
   const namespaces = new Set(
     rowsOfSelectedEnd
@@ -131,7 +133,7 @@ function isLikeNeighbors({ change, pods }: Row, rowsOfSelectedEnd: readonly Row[
   return pods.every(({ members }) => members.every(({ pod }) => namespaces.has(pod.namespace)))
 }
 
-/** The rows only differ in their subjects. */
+/** Builds one entry from rows that differ only in their selected ends. */
 function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context): Entry | undefined {
   const [{ change, causes, dependsOn, pods, danger, outside, selectedEnd, isolated, isDeselected, isIncidental }] =
     rows as [JoinedRow]

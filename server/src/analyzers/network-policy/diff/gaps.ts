@@ -1,4 +1,4 @@
-/** The gaps whose policies can undo a change of connections. */
+/** Finds the gaps (sources that could not be read) whose policies could cancel a reported connection change. */
 
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { canScopeHold, type Gap, remoteSourceOf } from '../../../cluster/gap.ts'
@@ -16,7 +16,7 @@ const ASSUMPTION = "Assumes that a remote chart's policies only select its own p
 export interface GapFinder {
   /** The reasons of the gaps that can undo a row. */
   gapsOf(row: Row): string[]
-  /** What the rows so far take for granted. */
+  /** The assumptions made by the calls to `gapsOf` so far. */
   notes(): string[]
 }
 
@@ -56,7 +56,10 @@ export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
   }
 }
 
-/** A remote chart, unless its values have a selector, with which a policy can be about any pod. */
+/**
+ * Checks whether a gap is a remote chart whose policies are assumed to select only its own pods. With a selector in its
+ * values, they could select any pod.
+ */
 const isSelfContained = memoizeByObject(
   (gap: Gap): boolean =>
     remoteSourceOf(gap)?.type === 'chart' &&

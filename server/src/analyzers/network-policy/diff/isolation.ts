@@ -1,4 +1,7 @@
-/** Pods that policies begin or cease to isolate. That is one fact for a reader, however many connections follow from it. */
+/**
+ * Detects pods that become isolated or stop being isolated. The diff reports that once, however many connections it
+ * affects.
+ */
 import type { Isolation } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
@@ -24,20 +27,29 @@ export const isolatingPoliciesAsWritten = (
 export const isolatingIn = (version: Version, { selectedEnd, change }: Row, comparison: Comparison): IndexedPolicy[] =>
   isolatingPoliciesAsWritten(selectedEnd[version], change.side, comparison[version].evaluator)
 
-/** Whether the row only closes ports, because its subject is now isolated. A rule that denies is a cause of its own. */
+/**
+ * Checks whether the row only closes ports because its selected end is newly isolated. A deny rule counts as a separate
+ * cause.
+ */
 export const followsFromIsolation = (row: Row, comparison: Comparison): boolean =>
   row.change.after.length === 0 &&
   row.change.differences.every(({ reasons }) => reasons.after.length === 0) &&
   isolatingIn('before', row, comparison).length === 0 &&
   isolatingIn('after', row, comparison).length > 0
 
-/** Whether only a selector hints at the row's subject, and no policy isolates it any more because selectors have changed. */
+/**
+ * Checks whether the row's selected end is only inferred from a selector, and is no longer isolated because selectors
+ * changed.
+ */
 export const isDeselected = (row: Row, comparison: Comparison): boolean =>
   row.change.before.length === 0 &&
   losesPoliciesToOtherPods(row, comparison) &&
   isolatingIn('after', row, comparison).length === 0
 
-/** Whether only a selector hints at the row's subject, and all its earlier policies now isolate other pods instead. */
+/**
+ * Checks whether the row's selected end is only inferred from a selector, and all its earlier policies now isolate
+ * other pods instead.
+ */
 export function losesPoliciesToOtherPods(row: Row, comparison: Comparison): boolean {
   const { selectedEnd, change } = row
   if (!selectedEnd.members.every(({ selects, pod }) => selects && pod.labels.size > 0)) return false
@@ -71,7 +83,10 @@ export interface IsolatedPods {
   selectedEnd: EndClass
 }
 
-/** Pods with the same cause and the same peers share a result. */
+/**
+ * Maps each row to a summary of its newly isolated pods and the peers that remain allowed. Pods with the same cause and
+ * the same peers share a summary.
+ */
 export function* groupIsolatedPods(rows: readonly IsolatedRow[], views: Views): Task<Map<Row, IsolatedPods>> {
   const rowLists = [...groupBy(rows, ({ selectedEnd }) => selectedEnd).values()].flatMap(rowsOfSelectedEnd => [
     ...groupBy(rowsOfSelectedEnd, ({ change, causeNumber }) => `${change.side} ${causeNumber}`).values(),

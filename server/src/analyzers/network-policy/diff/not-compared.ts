@@ -27,14 +27,17 @@ export function listUncomparedPolicies(
         .flatMap(path => at(`the layer 7 rules of ${title}`, object, path))
     return [
       ...unread.flatMap(({ title, object }) => at(title, object)),
-      ...changed.flatMap(indexed => at(version === 'after' && withoutEffect(indexed, lookups), indexed.object)),
+      ...changed.flatMap(indexed => at(version === 'after' && describeMissingEffect(indexed, lookups), indexed.object)),
       ...changed.flatMap(filtersOf),
     ]
   })
 }
 
-/** Without a dns rule, toFQDNs allows nothing. The cluster can have one that is not in the files. */
-function withoutEffect(indexed: IndexedPolicy, lookups: readonly string[]): string | false {
+/**
+ * Describes why a Cilium policy has no effect: Cilium rejects it, or its toFQDNs lacks a dns rule. The cluster can have
+ * a dns rule that is not in the files.
+ */
+function describeMissingEffect(indexed: IndexedPolicy, lookups: readonly string[]): string | false {
   const rejection = indexed.policy.extension?.rejection
   if (rejection) return `${indexed.title} (Cilium rejects it, because ${rejection})`
   return lookups.length === 0 && hasLearnedNames(indexed) && `toFQDNs of ${indexed.title} (no dns rule in these files)`

@@ -1,4 +1,4 @@
-/** The ends that are not pods, as the policies of two versions tell them apart. */
+/** Groups the peers that are not pods into classes that the policies of both versions treat alike. */
 import type { Versions } from '../../../objects/changes.ts'
 import { API_SERVER } from '../api-server.ts'
 import type { SelectedPolicy, TrafficSide } from '../evaluate/selection.ts'
@@ -15,9 +15,9 @@ export function groupOutsideAddresses(
 ): AddressGroup[] {
   if (!changesNetworkPlugin(versions)) return groupAddressesByRules(policies, side)
   const rules = policies.flatMap(({ indexed }) => allPolicyRules(indexed.policy))
-  // For Cilium, these are in no range.
+  // With Cilium, no ipBlock matches kube-apiserver or nodes, so they need their own groups.
   const more = rules.some(({ peers }) => peers.some(({ ipBlock }) => ipBlock)) ? [API_SERVER, OTHER_NODES] : []
-  // With each plugin, only a rule can deny what comes from the pod's node.
+  // With either plugin, only a deny rule can block traffic from the pod's own node.
   const isExempt = side === 'ingress' && !rules.some(({ action }) => action === 'Deny')
   return groupAddressesByRules(policies, side, more).filter(({ example }) => !isExempt || example !== OWN_NODE)
 }

@@ -29,18 +29,24 @@ export type Decisions = Record<TrafficSide, Versions<SideDecision>>
 
 /** The ports that only one version allows. Equal decisions give the same object. */
 export interface PortChange extends Versions<PortRange[]> {
-  /** The side that causes it; ingress if both do. */
+  /** The side that causes the change; ingress if both do. */
   side: TrafficSide
   differences: Difference[]
   suspects: Suspect[]
   dependsOn: string[]
-  /** The sides on which a further policy could undo it: it can isolate a pod that none selects, or allow what is denied. */
+  /**
+   * The sides on which an unknown policy could cancel the change, by isolating an unselected pod or by allowing a
+   * denied port.
+   */
   openSides: TrafficSide[]
 }
 
 const possiblePorts = ({ mayAllow }: SideDecision): PortSet<Reason> => mayAllow
 
-/** A rule that may deny is a change too, although it matches nothing as written. */
+/**
+ * Returns the possibly allowed ports that no rule may deny. This makes a conditional deny rule count as a change,
+ * although it matches nothing as written.
+ */
 const undeniedPorts = ({ mayAllow, mayDeny }: SideDecision): PortSet<Reason> =>
   subtractPorts(
     mayAllow,
@@ -62,7 +68,7 @@ const changeFor = memoizeByObject((a: SideDecision) =>
   ),
 )
 
-/** undefined if the same ports are allowed. */
+/** Returns the ports that a connection gains and loses, or undefined if both versions allow the same ports. */
 export const findPortChange = (
   egress: Versions<SideDecision>,
   ingress: Versions<SideDecision>,
@@ -70,6 +76,10 @@ export const findPortChange = (
 
 const SIDES = ['ingress', 'egress'] as const
 
+/**
+ * Computes the opened and closed ports, and which side and rules cause the change. `portsOf` defines which ports count
+ * as allowed.
+ */
 function compare(decisions: Decisions, portsOf: typeof allowedPortsAsWritten): PortChange | undefined {
   const allowed = mapVersions(version =>
     intersectPorts(portsOf(decisions.egress[version]), portsOf(decisions.ingress[version])),
@@ -119,7 +129,7 @@ function differenceIn(open: Version, ports: PortSet<Reason>, shut: SideDecision)
   }
 }
 
-/** undefined if nothing else changes. */
+/** Removes `ports` from the opened ports of a change. Returns undefined if no change remains. */
 export function withoutOpenedPorts(
   change: PortChange,
   ports: readonly { protocol: Protocol; port: number }[],

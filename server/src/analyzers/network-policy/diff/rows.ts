@@ -1,4 +1,4 @@
-/** What changes between each pod and its peers, before it is joined to entries. */
+/** Computes the rows of a diff: the port changes between each pod class and its peers. entries.ts merges them. */
 import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
@@ -23,19 +23,19 @@ export interface Comparison extends Versions<NetworkVersion> {
 
 /** One change between pods and their peers. */
 export interface Row {
-  /** The end whose side causes it. */
+  /** The end whose policies cause the change. */
   selectedEnd: EndClass
   change: PortChange
   pods: EndClass[]
   addresses?: AddressGroup
 }
 
-/** `ends`: those that both versions have. */
+/** Finds all changed connections, between pods and with addresses. `ends` must exist in both versions. */
 export function* findChangedRows(ends: readonly EndClass[], comparison: Comparison): Task<Row[]> {
   const touched = ends.filter(end => end.suspects.length > 0 || hasChangedPolicy(end, comparison))
   return [
-    ...(yield* betweenPods(ends, new Set(touched), comparison)),
-    ...(yield* flatMapTask(touched, end => SIDES.flatMap(side => withAddresses(end, side, comparison)))),
+    ...(yield* findRowsBetweenPods(ends, new Set(touched), comparison)),
+    ...(yield* flatMapTask(touched, end => SIDES.flatMap(side => findRowsWithAddresses(end, side, comparison)))),
   ]
 }
 
@@ -59,7 +59,7 @@ const decide = (
   after: after.evaluator.side(side, from.after, to.after),
 })
 
-/** A class, or addresses. Its first member tells whether it is an end of a request. */
+/** A pod class or an address group. Only its first member is compared with the ends of a request. */
 type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
 
 function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
@@ -74,8 +74,15 @@ function withoutWanted(change: PortChange | undefined, from: End, to: End, compa
   return ports.length > 0 ? withoutOpenedPorts(change, ports) : change
 }
 
-/** Nothing can change between two ends if neither they nor their policies have. */
-function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>, comparison: Comparison): Task<Row[]> {
+/**
+ * Finds the changed connections between pod classes. Only pairs with a `touched` end, whose pods or policies changed,
+ * are evaluated.
+ */
+function* findRowsBetweenPods(
+  ends: readonly EndClass[],
+  touched: ReadonlySet<EndClass>,
+  comparison: Comparison,
+): Task<Row[]> {
   const rows: Row[] = []
   const rowsOf = memoize((selectedEnd: EndClass) =>
     memoize((change: PortChange) => {
@@ -87,7 +94,8 @@ function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>,
   // The touched ends come first, because the others are only compared with these.
   const ordered = [...touched, ...ends.filter(end => !touched.has(end))]
   const pods = mapVersions(version => ordered.map(end => end[version]))
-  // Evaluating the policies of one pod for all others is several times faster than changing the policies for each pair.
+  // Evaluating one pod's policies against all peers in a batch is several times faster than switching policies for each
+  // pair.
   const decisionsOf = (side: TrafficSide, selectedEnd: EndClass) =>
     mapVersions(version => {
       const [{ evaluator }, pod] = [comparison[version], selectedEnd[version]]
@@ -104,7 +112,7 @@ function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>,
       const change = withoutWanted(findPortChange(at(egress, k), at(ingress, i)), from, to, comparison)
       if (!change) continue
       const [selectedEnd, peer] = change.side === 'egress' ? [from, to] : [to, from]
-      // Pods that have changed themselves are a cause of their own.
+      // A peer that changed itself is a separate cause, so it gets its own row.
       if (peer.suspects.length > 0) rows.push({ selectedEnd, change, pods: [peer] })
       else rowsOf(selectedEnd)(change).pods.push(peer)
     }
@@ -113,7 +121,8 @@ function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>,
   return rows
 }
 
-function withAddresses(selectedEnd: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
+/** Finds the changed connections between a pod class and peers that are not pods. */
+function findRowsWithAddresses(selectedEnd: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
   const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, selectedEnd[version]))
   return groupOutsideAddresses(policies, side, comparison).flatMap(addresses => {
     const { ranges, example } = addresses

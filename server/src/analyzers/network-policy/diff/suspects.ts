@@ -1,4 +1,4 @@
-/** The places that can have changed what the policies decide, the most likely first. */
+/** Lists the suspects for a changed verdict: the fields that may have caused it, the most likely first. */
 import { memoize } from '../../../base/memoize.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import {
@@ -20,13 +20,16 @@ import type { NetworkVersion } from './ends.ts'
 /** Why one side allows some ports only in the version `open`. */
 export interface Difference {
   open: Version
-  /** In the other version, only the rules that deny or pass. */
+  /** The reasons for each version's verdict. The denying version only lists Deny and Pass rules. */
   reasons: Versions<readonly Reason[]>
   /** The policies that isolate the pod in the other version. */
   isolating: readonly SelectedPolicy[]
 }
 
-/** A rule of the new version comes first, so it is the cause if only the order has changed. */
+/**
+ * Lists the deciding rules, then the fields that scope their policies, then the isolating policies. The new version
+ * comes first, so its rule is blamed if only the order changed.
+ */
 export function listChangeSuspects({ open, reasons, isolating }: Difference): Suspect[] {
   const at = (version: Version, { object }: IndexedPolicy, paths: readonly Path[]) =>
     paths.map(path => ({ version, object, path }))
@@ -44,7 +47,7 @@ export function listChangeSuspects({ open, reasons, isolating }: Difference): Su
   ]
 }
 
-/** The fields that say for which pods, and when, the rules of a policy count. */
+/** Returns the paths of the fields that control to which pods, and when, a policy's rules apply. */
 function scopeOf({ policy: { path, podSelector, extension }, api }: IndexedPolicy): Path[] {
   if (extension && api === 'cilium') return [podSelector.path]
   return (extension ? ['subject', 'tier', 'priority'] : ['podSelector', 'policyTypes']).map(key => [
@@ -54,7 +57,10 @@ function scopeOf({ policy: { path, podSelector, extension }, api }: IndexedPolic
   ])
 }
 
-/** The changed places outside of a rule that its meaning depends on. Without a rule, those for all rules. */
+/**
+ * Returns the changed fields outside a rule that affect its meaning, such as the selector of a Service in toServices.
+ * For undefined, it returns the fields that affect all rules.
+ */
 export type Influences = Versions<(rule: NetworkPolicyRule | undefined) => Suspect[]>
 
 export function createInfluences(versions: Versions<NetworkVersion>, changes: ObjectChanges): Influences {
@@ -82,11 +88,14 @@ export function createInfluences(versions: Versions<NetworkVersion>, changes: Ob
   )
 }
 
-/** With the first policy of Cilium, NetworkPolicies get the meaning that Cilium gives them. */
+/**
+ * Checks whether the change adds the first Cilium policy or removes the last. With any Cilium policy, NetworkPolicies
+ * are evaluated with Cilium's semantics.
+ */
 export const changesNetworkPlugin = ({ before, after }: Versions<NetworkVersion>): boolean =>
   before.evaluator.index.isCilium !== after.evaluator.index.isCilium
 
-/** The objects that a peer is read from, with paths in them. */
+/** Returns the fields of the Nodes, Services or CiliumCIDRGroups that a peer was resolved from. */
 function sourcesOf({ path, podSelector, ipBlock, target }: Peer, { services, cidrGroups, nodes }: ManifestCluster) {
   const within = (sources: readonly Pick<Suspect, 'object'>[], ...paths: Path[]) =>
     sources.flatMap(({ object }) => [...paths, ['metadata', 'labels']].map(path => ({ object, path })))

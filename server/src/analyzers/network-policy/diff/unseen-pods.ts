@@ -1,4 +1,4 @@
-/** The pods that no file shows, as far as the files hint at them. */
+/** Creates placeholders for pods that are in no file, inferred from selectors and namespaces. */
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { formatNamespaceName } from '../../quoting.ts'
@@ -11,7 +11,7 @@ import { createPodForPeer, createPolicySelectorPeer, splitPeerByValue } from '..
 
 export interface UnseenPod {
   pod: PodEndpoint
-  /** Set if the pod represents those that a selector matches: whether it also matches another pod. */
+  /** Set if the placeholder was inferred from a selector. Tests that selector against another pod. */
   selects?: (pod: PodEndpoint) => boolean
   /** The first policy with that selector. */
   namedBy?: IndexedPolicy
@@ -36,7 +36,8 @@ export function createUnseenPods(
       allNamespaces.add(pod.namespace)
       const matches = (endpoint: PodEndpoint) => holdsAsWritten(matchPeer(peer, endpoint, { namespace, api }))
       if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) continue
-      // A selector that needs no label of a namespace also matches in those that no file shows.
+      // A selector that requires no namespace label also matches in unknown namespaces, so it always gets a
+      // placeholder.
       if (matches(pod) && (pod.namespaceLabels.size === 0 || !known.some(matches)))
         podsByKey.set(pod.title, { pod, selects: matches, namedBy: indexed })
     }

@@ -1,4 +1,6 @@
-/** A workload that only one version has is one entry, with what it is connected to. It is never dangerous. */
+/**
+ * Reports an added or removed workload as one entry that lists its peers. Such an entry is never marked as dangerous.
+ */
 import type { ConnectionChange } from '../../../api/diff.ts'
 import type { ObjectChanges } from '../../../objects/changes.ts'
 import type { EntryDraft } from '../../diff.ts'

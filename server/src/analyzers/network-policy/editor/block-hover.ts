@@ -11,11 +11,11 @@ export function ipBlockHover(block: IPBlock): string | undefined {
   const { cidr: text, except } = block
   const cidr = parseCidr(text)
   if (!cidr) return undefined
-  const placeholders = except.flatMap(cidrText => parseCidr(cidrText) ?? [])
-  const title = `**${formatNetwork(cidr)}**${placeholders.length > 0 ? ` except ${formatShortList(placeholders.map(formatNetwork), unquoted)}` : ''}`
-  const ranges = rangesOfCidr(cidr, placeholders)
+  const exceptions = except.flatMap(cidrText => parseCidr(cidrText) ?? [])
+  const title = `**${formatNetwork(cidr)}**${exceptions.length > 0 ? ` except ${formatShortList(exceptions.map(formatNetwork), unquoted)}` : ''}`
+  const ranges = rangesOfCidr(cidr, exceptions)
   const limits =
-    placeholders.length > 0
+    exceptions.length > 0
       ? 'An exception does not block: another rule or policy can still allow the excluded addresses.'
       : undefined
   const count = sentences(formatCount(ranges), otherFamily(cidr), limits)

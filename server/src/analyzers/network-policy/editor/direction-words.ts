@@ -24,12 +24,12 @@ const SOMETHING: Readonly<Record<Direction, string>> = {
 
 const ANYBODY: Readonly<Record<Direction, string>> = { Ingress: 'any source', Egress: 'any destination' }
 
-/** Markdown: what the policy does to connections of its pods in one direction. */
+/** Describes in Markdown which connections the policy allows its pods in one direction. */
 export function formatDirection(context: PolicyContext, direction: Direction): string {
   const { policy } = context
   if (isPolicyTypeUnknown(context, direction))
     return titled(direction, 'depends on the template, which fills in policyTypes.')
-  if (!isolatesDirection(policy, direction)) return titled(direction, unlimited(context, direction))
+  if (!isolatesDirection(policy, direction)) return titled(direction, formatUnrestricted(context, direction))
   const rules = rulesForDirection(policy, direction)
   if (rules.length === 0) return titled(direction, NOTHING[direction])
   const open = rules.find(allowsAllTraffic)
@@ -55,7 +55,7 @@ export function isPolicyTypeUnknown({ object, policy }: PolicyContext, direction
   return policy.incomplete && (createReader(object.root, policy.path).struct('spec')?.given('policyTypes') ?? false)
 }
 
-function unlimited(context: PolicyContext, direction: Direction): string {
+function formatUnrestricted(context: PolicyContext, direction: Direction): string {
   const { policyTypes } = context.policy
   if (!hasDirectionSection(context, direction)) return 'not restricted by this policy.'
   return `not restricted by this policy: ${withoutEffect(direction, policyTypes)}`

@@ -25,7 +25,7 @@ const SNIPPETS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(SELECTORS.map(selector => [`${selector}.matchExpressions`, CONDITION])),
 }
 
-/** What an editor offers in a NetworkPolicy. */
+/** The editor features for NetworkPolicies. */
 export const editing: Partial<Editing> = {
   summary: summarizeNetworkPolicy,
   forms: ['connection'],

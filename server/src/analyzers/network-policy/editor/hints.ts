@@ -16,7 +16,7 @@ import {
 import { DIRECTIONS, peersPath, policySpecPath } from '../parts.ts'
 import { readNetworkPolicyObject } from '../policy-of.ts'
 
-/** The effect of empty and missing parts of a policy. */
+/** Lists the inlay hints that spell out what empty and missing fields mean, such as "all namespaces". */
 export function listNetworkPolicyHints(object: KubernetesObject, context: CheckContext): Hint[] {
   if (!createReader(object.root, object.path).struct('spec')) return []
   const policy = readNetworkPolicyObject(object, context)
@@ -50,6 +50,7 @@ const ANY_PORT = { label: 'every port', tooltip: 'No ports: all ports and protoc
 const ruleHints = (rule: NetworkPolicyRule): Hint[] =>
   rule.incomplete ? [] : [...listHints(rule), ...rule.peers.flatMap(peerHints), ...rule.ports.flatMap(portHints)]
 
+/** Returns the hints for a rule whose peer list or port list is empty or missing, and so matches everything. */
 function listHints(rule: NetworkPolicyRule): Hint[] {
   const { direction, path, peers, peersGiven, ports, portsGiven } = rule
   const anyPeer = ANY_PEER[direction]

@@ -9,7 +9,10 @@ import { readNetworkPolicyObject } from '../policy-of.ts'
 import { formatPeers, formatRulePorts } from './peer-words.ts'
 import { formatPodSelector } from './selector-words.ts'
 
-/** Which pods, and each direction with its rules: "Ingress" (2 rules), "1 · pods with app=web in namespace shop" (TCP 80). */
+/**
+ * Builds the document outline: the selected pods, then each direction with its rules. For example, "Ingress" (2 rules),
+ * "1 · pods with app=web in namespace shop" (TCP 80).
+ */
 export const outlineNetworkPolicy: Editing['outline'] = (object, context) => {
   const policyContext = createPolicyContext(object, readNetworkPolicyObject(object, context), {
     ...context,

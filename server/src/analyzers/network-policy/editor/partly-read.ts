@@ -1,3 +1,3 @@
-/** The last sentence about something that is only partly known. */
+/** Returns the closing sentence of a hover about an incomplete part of a policy. */
 export const describeIncompleteness = ({ incomplete }: { incomplete: boolean }): string | undefined =>
   incomplete ? 'Part of this comes from a template or could not be read.' : undefined

@@ -8,7 +8,7 @@ import { describePeerMatches } from './found.ts'
 import { describeIncompleteness } from './partly-read.ts'
 import { formatPeer } from './peer-words.ts'
 
-/** `from` or `to`: all peers; undefined if a template fills them in. */
+/** Returns the hover for `from` or `to`, which lists all peers. Returns undefined if a template generates the list. */
 export function peersHover(rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
   const { direction, peers, incomplete } = rule
   const title = `**${direction === 'Ingress' ? 'from' : 'to'}**`
@@ -32,7 +32,7 @@ const EMPTY: Readonly<Record<Direction, string>> = {
   Egress: 'empty: to everywhere, inside and outside the cluster.',
 }
 
-/** One peer, at its dash. */
+/** Returns the hover for one peer, shown on the dash of its list item. */
 export function peerHover(peer: Peer, rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
   const { podSelector, namespaceSelector, ipBlock, incomplete } = peer
   if (ipBlock) return joinParagraphs(formatPeerAlternatives(peer, rule), ipBlockHover(ipBlock))
@@ -53,6 +53,6 @@ function peerSentence(peer: Peer, context: PolicyContext): string {
   return isBoth ? `${words}. Both selectors must match (AND).` : `${words}.`
 }
 
-/** Set if a peer is one of several. */
+/** Returns the heading "Peer 1 of 3", or undefined for a rule's only peer. */
 export const formatPeerAlternatives = ({ index }: Peer, { peers }: NetworkPolicyRule): string | undefined =>
   peers.length > 1 ? `**Peer ${index + 1} of ${peers.length}** · any one of them is enough (OR)` : undefined

@@ -43,16 +43,16 @@ export function directionHover(context: PolicyContext, directions: readonly Dire
   )
 }
 
-/** Policies are additive, so others for the same pods can allow more. */
+/** Names the other policies that select the same pods. Policies are additive, so these can allow more. */
 function formatOthers(context: PolicyContext): string {
-  const titles = othersOf(context)
+  const titles = listOverlappingPolicyTitles(context)
   if (titles.length === 0) return 'Traffic that another policy allows is also allowed.'
   return escapeMarkdown(
     `Other policies that select some or all of these pods: ${formatShortList(titles)}. Traffic that any of them allows is also allowed.`,
   )
 }
 
-function othersOf(context: PolicyContext): string[] {
+function listOverlappingPolicyTitles(context: PolicyContext): string[] {
   const { policy, hasDeployed } = context
   if (!hasDeployed || policy.podSelector.incomplete) return []
   const { name } = policy.metadata

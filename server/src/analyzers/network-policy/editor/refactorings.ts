@@ -13,7 +13,7 @@ import { allPolicyRules, DIRECTIONS, hasDirectionSection, peersPath, policySpecP
 import { createPolicyContext, type PolicyContext } from '../policy-context.ts'
 import { readNetworkPolicyObject } from '../policy-of.ts'
 
-/** Refactorings of the whole policy are offered only at its head, not everywhere in it. */
+/** Lists the refactorings at `path`. Refactorings of the whole policy are not offered inside its rules. */
 export const listNetworkRefactorings: Editing['refactorings'] = (object, path, context) => {
   const policy = readNetworkPolicyObject(object, context)
   const [first, second] = path.slice(object.path.length)
@@ -50,7 +50,10 @@ const BLOCKED: Readonly<Record<string, string>> = {
   'Ingress,Egress': 'traffic',
 }
 
-/** A default-deny policy for the namespace, for the directions that this policy isolates and no default-deny policy has yet. */
+/**
+ * Offers to add a default-deny policy to the namespace, for the directions that this policy isolates and that have no
+ * default deny yet.
+ */
 function defaultDenyRefactoring(policyContext: PolicyContext, context: CheckContext): Refactoring[] {
   const { policy, object } = policyContext
   if (policy.incomplete || object.kind === undefined) return []
@@ -94,7 +97,7 @@ function peerRefactorings(policy: NetworkPolicy, path: Path): Refactoring[] {
   if (!ruleAndPeer) return []
   const { rule, peer } = ruleAndPeer
   const pairs = findOrPairs(rule).filter(({ namespaces, pods }) => namespaces === peer || pods === peer)
-  return [...pairs.map(joinOrPairFix), ...splitting(peer, path)]
+  return [...pairs.map(joinOrPairFix), ...splitPeerRefactoring(peer, path)]
 }
 
 function peerAt(policy: NetworkPolicy, path: Path): { rule: NetworkPolicyRule; peer: Peer } | undefined {
@@ -105,8 +108,8 @@ function peerAt(policy: NetworkPolicy, path: Path): { rule: NetworkPolicyRule; p
   return rule && peer && { rule, peer }
 }
 
-/** The last selector becomes the new item, so that the first one keeps its place. */
-function splitting(
+/** Offers to split a peer with both selectors (AND) into two peers (OR). The podSelector becomes the new item. */
+function splitPeerRefactoring(
   { podSelector, namespaceSelector, ipBlock, incomplete, path: peerPath }: Peer,
   path: Path,
 ): Refactoring[] {

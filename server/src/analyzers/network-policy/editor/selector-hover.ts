@@ -11,15 +11,18 @@ import { formatPeerAlternatives, peerHover } from './peer-hover.ts'
 import { formatSelectedPods } from './policy-hover.ts'
 import { describeLabelCondition, formatNamespaceSelector, formatPodSelector } from './selector-words.ts'
 
-/** spec.podSelector; `rest` is the path inside it. */
+/** Returns the hover for spec.podSelector. `rest` is the path inside the selector. */
 export function podSelectorHover(rest: Path, context: PolicyContext): string {
   const requirement = conditionAt(context.policy.podSelector, rest)
   return requirement
-    ? told(describeLabelCondition(requirement), describePodMatches(only(requirement), context))
+    ? formatWithMatches(
+        describeLabelCondition(requirement),
+        describePodMatches(toSingleConditionSelector(requirement), context),
+      )
     : escapeMarkdown(formatSelectedPods(context))
 }
 
-/** The podSelector of a peer. */
+/** Returns the hover for a peer's podSelector, or for the condition at `rest` inside it. */
 export function peerPodsHover(
   rest: Path,
   peer: Peer,
@@ -28,13 +31,13 @@ export function peerPodsHover(
 ): string | undefined {
   const requirement = peer.podSelector && conditionAt(peer.podSelector, rest)
   if (!requirement) return peerHover(peer, rule, context)
-  return told(
+  return formatWithMatches(
     describeLabelCondition(requirement),
-    describePeerMatches([{ ...peer, podSelector: only(requirement) }], context),
+    describePeerMatches([{ ...peer, podSelector: toSingleConditionSelector(requirement) }], context),
   )
 }
 
-/** The namespaceSelector of a peer. */
+/** Returns the hover for a peer's namespaceSelector, or for the condition at `rest` inside it. */
 export function peerNamespacesHover(
   rest: Path,
   peer: Peer,
@@ -48,7 +51,10 @@ export function peerNamespacesHover(
     const isName = requirement.key === NAMESPACE_NAME_LABEL
     const name = isName ? 'Every namespace has this label; its value is the name of the namespace.' : undefined
     return joinParagraphs(
-      told(describeLabelCondition(requirement), describeNamespaceMatches(only(requirement), context)),
+      formatWithMatches(
+        describeLabelCondition(requirement),
+        describeNamespaceMatches(toSingleConditionSelector(requirement), context),
+      ),
       name,
     )
   }
@@ -57,15 +63,15 @@ export function peerNamespacesHover(
     : 'No podSelector: all pods in these namespaces.'
   return joinParagraphs(
     formatPeerAlternatives(peer, rule),
-    told(
+    formatWithMatches(
       `${capitalize(formatNamespaceSelector(namespaceSelector))}.`,
       describeNamespaceMatches(namespaceSelector, context),
     ),
-    told(pods, describePeerMatches([peer], context)),
+    formatWithMatches(pods, describePeerMatches([peer], context)),
   )
 }
 
-const told = (words: string, matchesText: string | undefined): string =>
+const formatWithMatches = (words: string, matchesText: string | undefined): string =>
   escapeMarkdown(matchesText === undefined ? words : `${words} ${matchesText}`)
 
 /** The condition at a path inside a selector. */
@@ -76,7 +82,7 @@ function conditionAt({ path, matchLabels, matchExpressions }: LabelSelector, [li
   return { path, key: String(at), operator: 'In', values: [value], incomplete: hasPlaceholder(value) }
 }
 
-const only = (condition: SelectorRequirement): LabelSelector => ({
+const toSingleConditionSelector = (condition: SelectorRequirement): LabelSelector => ({
   path: condition.path,
   matchLabels: new Map(),
   matchExpressions: [condition],

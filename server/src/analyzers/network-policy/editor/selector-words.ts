@@ -27,7 +27,7 @@ const conditionsOf = ({ matchLabels, matchExpressions }: LabelSelector): LabelCo
   ...matchExpressions,
 ]
 
-/** Every namespace has a label with its name. */
+/** Returns the namespace names if the condition selects by kubernetes.io/metadata.name. */
 const namespaceNames = (condition: LabelCondition | undefined): readonly string[] | undefined =>
   condition?.key === NAMESPACE_NAME_LABEL && condition.operator === 'In' && condition.values.length > 0
     ? condition.values
@@ -45,7 +45,7 @@ const isTemplated = ({ key, operator, values }: LabelCondition): boolean =>
 
 const formatAll = (wanted: readonly string[]): string => shortenList(wanted, PHRASES_LIMIT).join(' and ')
 
-/** Follows the word "with". */
+/** Formats a condition as a phrase that follows "pods with": "app=web", "no label tier". */
 function formatCondition({ key, operator, values }: LabelCondition): string {
   const label = quoteIfNeeded(key)
   switch (operator) {
@@ -82,5 +82,3 @@ export function describeLabelCondition({ key, operator, values }: LabelCondition
       return `${quoteIfNeeded(operator)} is not an operator, so nothing matches.`
   }
 }
-
-/** For the start of a sentence; not for names from files. */

@@ -55,13 +55,13 @@ ingress:
   {
     label: 'NetworkPolicy, deny egress by default',
     documentation: 'Blocks all traffic from pods in the namespace except DNS, unless another policy allows it.',
-    snippet: policy('default-deny-egress', `podSelector: {}\npolicyTypes: [Egress]\negress:\n${setIn(DNS)}`),
+    snippet: policy('default-deny-egress', `podSelector: {}\npolicyTypes: [Egress]\negress:\n${indentLines(DNS)}`),
   },
   {
     label: 'NetworkPolicy, deny all traffic by default',
     documentation:
       'Blocks all traffic to and from pods in the namespace except DNS lookups, unless another policy allows it.',
-    snippet: policy('default-deny', `podSelector: {}\npolicyTypes: [Ingress, Egress]\negress:\n${setIn(DNS)}`),
+    snippet: policy('default-deny', `podSelector: {}\npolicyTypes: [Ingress, Egress]\negress:\n${indentLines(DNS)}`),
   },
   {
     label: 'NetworkPolicy, allow from a namespace',
@@ -91,7 +91,7 @@ ingress:
   {
     label: 'NetworkPolicy, allow DNS',
     documentation: 'Allows all pods in the namespace to use the cluster DNS, over UDP and TCP.',
-    snippet: policy('allow-dns', `podSelector: {}\npolicyTypes: [Egress]\negress:\n${setIn(DNS)}`),
+    snippet: policy('allow-dns', `podSelector: {}\npolicyTypes: [Egress]\negress:\n${indentLines(DNS)}`),
   },
   {
     label: 'NetworkPolicy, allow a range of ports',
@@ -108,11 +108,11 @@ egress:
       - protocol: \${4|TCP,UDP,SCTP|}
         port: \${5:32000}
         endPort: \${6:32768}
-${setIn(DNS)}`,
+${indentLines(DNS)}`,
     ),
   },
 ]
 
-function setIn(lines: string): string {
+function indentLines(lines: string): string {
   return lines.replaceAll(/^(?=.)/gm, '  ')
 }

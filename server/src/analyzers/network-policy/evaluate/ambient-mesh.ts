@@ -14,7 +14,7 @@ export const isInAmbientMesh = (end: Endpoint): boolean =>
 
 export const isTunneled = (from: Endpoint, to: Endpoint): boolean => isInAmbientMesh(from) && isInAmbientMesh(to)
 
-/** Every TCP port gets the result of the tunnel's port. */
+/** Applies the result for the tunnel's port to all TCP ports. Other protocols are unchanged. */
 export function applyMeshTunnel<Reason>(ports: PortSet<Reason>): PortSet<Reason> {
   const tcp = EVERY_PORT.find(range => includesPort(range, TUNNEL))
   return ports.flatMap(range => {

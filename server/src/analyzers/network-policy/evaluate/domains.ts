@@ -23,13 +23,16 @@ export function matchDomainPattern(written: string, name: string): Truth {
 
 /** The patterns of the dns rules through which Cilium learns the addresses of names. */
 export interface Lookups {
-  /** Those for the pod. */
+  /** From the policies that select the pod. */
   ofPod: readonly string[]
-  /** Those of all pods. Pods on one node share the addresses. */
+  /** From all policies. Pods on one node share the learned addresses. */
   ofAllPods: readonly string[]
 }
 
-/** Without `lookups`, the plugin knows the addresses of all names. */
+/**
+ * Matches a DNS name pattern against an endpoint. With `lookups`, Cilium must also have learned the name through a dns
+ * rule.
+ */
 export function matchDomain(pattern: string, end: Endpoint, lookups: Lookups | undefined): Truth {
   if (end.type === 'pod' || end.hostName === false || lookups?.ofAllPods.length === 0) return false
   const { title, hostName } = end

@@ -8,13 +8,16 @@ import type { Labeled } from './selector.ts'
 /** An end of a connection with everything that is known about it. */
 export type Endpoint = PodEndpoint | AddressEndpoint
 
-/** Where an end is, in the words of Cilium. "host" is the node of the pod at the other end, and "ingress" Cilium's proxy for routes. */
+/**
+ * Where an end is, in Cilium's terms. "host" is the node of the pod at the other end, and "ingress" is Cilium's proxy
+ * for routes.
+ */
 export type Location = 'pod' | 'host' | 'remote-node' | 'world' | 'ingress'
 
 interface EndpointBase {
   /** How a request names a host or a cluster component that is not in the files: "kube-system/kube-dns". */
   requestName?: string
-  /** Where it can be, if the other end tells more than `locationsOfEndpoint` knows. */
+  /** The possible locations, if they are known more precisely than `locationsOfEndpoint` would infer. */
   locations?: readonly Location[]
 }
 
@@ -26,7 +29,7 @@ export interface PodEndpoint extends Labeled, EndpointBase {
   name?: string | undefined
   namespace: string
   namespaceLabels: Labels
-  /** It is unknown which namespace this is, so it may also have other labels. */
+  /** The namespace is unknown, so it may have more labels than `namespaceLabels`. */
   isNamespaceUnknown?: boolean
   /** A template may add labels to its namespace. */
   isNamespaceIncomplete?: boolean
@@ -38,16 +41,16 @@ export interface PodEndpoint extends Labeled, EndpointBase {
   /** False if its ports are unknown. */
   portsKnown: boolean
   /**
-   * The request names the port of a Service, and no file shows which one this is on the pods: the name of their port, or
+   * Set if the request names a Service port whose targetPort cannot be resolved to a number: the targetPort's name, or
    * "" if that is also unknown.
    */
   targetPort?: string
   podIPs: readonly IpAddress[]
-  /** If the request names the address of a Service, whose pods these are. */
+  /** The Service's address, if the request names the pods by that address. */
   serviceIPs: readonly IpAddress[]
   hostIPs: readonly IpAddress[]
   hostNetwork: boolean
-  /** The pod with this name, not another replica. */
+  /** Set if the endpoint is one specific pod, rather than any replica of a workload. */
   podName: string | undefined
   workload: Workload | undefined
   /** It represents the pods of all namespaces that neither the files nor a rule name. */
@@ -59,7 +62,7 @@ export interface AddressEndpoint extends EndpointBase {
   title: string
   /** undefined: the text is not an address. */
   ip: IpAddress | undefined
-  /** It is an address, but no file shows which one. */
+  /** The IP address is in no file, as for kube-apiserver or a DNS name. */
   unknown?: boolean
   /** The DNS name that the request gives for it; false if no name resolves to it. */
   hostName?: string | false

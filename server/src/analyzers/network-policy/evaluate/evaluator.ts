@@ -1,10 +1,9 @@
 /**
- * The only evaluator of connections. For two endpoints it decides about all ports at once, with the rules and conditions
- * behind each port. "explain" looks at one port of the result, "reach" asks for one pod of each class, and rules ask about
- * the pods of a policy. Two results can be compared with the functions in port-set.ts.
- *
- * An answer is certain only if nothing that the files leave open can change it. Endpoints are compared by identity, so
- * callers that ask often should keep them.
+ * The single evaluator of connections. For two endpoints it decides all ports at once, and records the rules and
+ * conditions for each port. `explain` reads one port of the result, `reach` queries one pod of each class, and lint
+ * rules query a policy's pods. Results can be compared with the functions in port-set.ts.
+ * A verdict is certain only if no unknown fact can change it. Results are cached by endpoint identity, so callers
+ * should reuse endpoint objects.
  */
 
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
@@ -47,7 +46,7 @@ export interface ConnectionDecision extends PortDecision {
   ingress: SideDecision
 }
 
-/** What is known about an endpoint before the other one is. */
+/** Cached data for an endpoint that does not depend on the other end. */
 interface PreparedEndpoint extends NumberedEndpoint {
   sides: Partial<Record<TrafficSide, PreparedSide>>
 }
@@ -89,7 +88,10 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     return known.get(key) ?? getOrAdd(known, key, decideSide({ why, byPolicies, engine, gaps }))
   }
 
-  /** For Cilium, it matters where the other end is. */
+  /**
+   * Evaluates a side with Cilium, where the peer's location matters. If several locations are possible, their decisions
+   * are combined.
+   */
   function decideLocated(
     side: TrafficSide,
     prepared: PreparedSide,
@@ -125,7 +127,10 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
   }
 }
 
-/** Pods with the same policies share their results, and so do the sets with the same policy. */
+/**
+ * Returns a function that collects an endpoint's policies for one side. Pods with the same policies share a cached
+ * `PolicySet`, and sets share each policy's `Matcher`.
+ */
 function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => PreparedSide {
   let count = 0
   const numberOf = memoize((_: IndexedPolicy) => count++)

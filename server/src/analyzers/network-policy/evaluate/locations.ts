@@ -1,4 +1,7 @@
-/** Cilium tells pods, nodes and the world apart, and not by their addresses (pkg/policy/api/entity.go in Cilium 1.20). */
+/**
+ * Models Cilium's entities. Cilium distinguishes pods, nodes and the outside world by identity, not by address
+ * (pkg/policy/api/entity.go in Cilium 1.20).
+ */
 
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { anyHolds, type Condition, holdsOnlyIf, type Truth } from '../../truth.ts'
@@ -14,7 +17,10 @@ const NODES = [...HOST, ...REMOTE_NODE]
 const ELSEWHERE = [...REMOTE_NODE, ...WORLD]
 const NO_POD = [...NODES, ...WORLD]
 
-/** An address that the files do not give to a pod or a node is taken to be outside the cluster. */
+/**
+ * Returns the possible locations of an endpoint. An IP that belongs to no known pod or node is assumed to be outside
+ * the cluster.
+ */
 export function locationsOfEndpoint(end: Endpoint): readonly Location[] {
   if (end.locations) return end.locations
   if (end.type === 'pod') return end.hostNetwork ? NODES : POD
@@ -28,7 +34,10 @@ const locatedAt = memoizeByObject((end: Endpoint) =>
   memoize((locations: readonly Location[]): Endpoint => ({ ...end, locations })),
 )
 
-/** The other end as a pod sees it. As a source, an unknown address is taken not to be that of the pod's own node. */
+/**
+ * Narrows the peer's locations relative to the selected pod: its own node or a remote node. An unknown source address
+ * is assumed not to be the pod's own node.
+ */
 export function peerAsSeenFrom(selectedEnd: PodEndpoint, peer: Endpoint, side: 'egress' | 'ingress'): Endpoint {
   const locations = locationsOfEndpoint(peer)
   if (locations === NO_POD && side === 'ingress') return locatedAt(peer)(ELSEWHERE)
@@ -37,7 +46,7 @@ export function peerAsSeenFrom(selectedEnd: PodEndpoint, peer: Endpoint, side: '
   return locatedAt(peer)(addresses.some(ip => selectedEnd.hostIPs.some(isSameAddress(ip))) ? HOST : REMOTE_NODE)
 }
 
-/** The end in each of its locations. */
+/** Returns one copy of the endpoint for each possible location outside the pod network. */
 export const splitByLocation = (end: Endpoint): Endpoint[] =>
   [HOST, REMOTE_NODE, WORLD].filter(locations => matchLocations(end, locations) !== false).map(locatedAt(end))
 
@@ -58,7 +67,10 @@ export function matchLocations(end: Endpoint, wanted: readonly Location[]): Trut
   return fitting.length === possible.length || (fitting.length > 0 && locationCondition(end, fitting))
 }
 
-/** The others, such as "init" and "health", are no end of a request. */
+/**
+ * The locations that each entity covers. Entities such as "init" and "health" are omitted, because a request cannot
+ * name them.
+ */
 const ENTITIES = new Map(
   Object.entries({
     all: [...POD, ...NO_POD, ...INGRESS],
@@ -75,7 +87,10 @@ export function matchEntity(name: string, end: Endpoint): Truth {
   return name === API_SERVER_ENTITY || name === 'cluster' ? anyHolds([isThere, hasApiServerAddress(end)]) : isThere
 }
 
-/** The entity has the addresses of the Service "kubernetes", so it is the whole node on which kube-apiserver runs. */
+/**
+ * Matches the entity kube-apiserver. It covers the endpoints of the Service "kubernetes", and so the whole node on
+ * which kube-apiserver runs.
+ */
 function hasApiServerAddress(end: Endpoint): Truth {
   if (isApiServer(end)) return true
   const mayBe = isNodeEndpoint(end) || (end.type === 'address' && end.unknown === true && !end.hostName)

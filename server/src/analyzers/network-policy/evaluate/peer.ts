@@ -23,12 +23,15 @@ export interface PeerContext {
   namespace: string
   /** Incomplete parts can differ from what is written. */
   isTemplate?: boolean
-  /** Whose meaning the peers have. Default: that of Kubernetes. */
+  /** The API whose semantics apply to the peers. Default: Kubernetes. */
   api?: PolicyApi
   lookups?: Lookups | undefined
 }
 
-/** Whether a rule is for an endpoint, whatever its ports are. An empty list matches all, and a template may add to each list. */
+/**
+ * Matches a rule's peers against an endpoint, ignoring ports. An empty list matches everything, and a template may add
+ * peers.
+ */
 export function matchPeers(rule: NetworkPolicyRule, end: Endpoint, context: PeerContext): Truth {
   if (rule.noMatch !== undefined) return rule.open && context.isTemplate === true && [FILLED_IN]
   const matches = matchList(rule, end, context)
@@ -58,7 +61,10 @@ export function matchPeer(peer: Peer, end: Endpoint, context: PeerContext): Trut
   return when === undefined || matches === false ? matches : allHold([matches, when])
 }
 
-/** Only a NetworkPolicy may see a pod with hostNetwork as a pod. */
+/**
+ * Checks whether an API's selectors can match the endpoint. Only plain NetworkPolicy semantics may treat a hostNetwork
+ * pod as a pod.
+ */
 export const isSelectablePod = (end: Endpoint, api: PolicyApi = 'kubernetes'): end is PodEndpoint =>
   end.type === 'pod' && (api === 'kubernetes' || !end.hostNetwork)
 
@@ -86,7 +92,10 @@ function matchTarget(peerTarget: PeerTarget, end: Endpoint, { lookups }: PeerCon
   return holdsOnlyIf(on, `${end.title} has the address of a selected node`)
 }
 
-/** For Cilium, a range only has addresses outside the cluster. For administrator policies, it also has those of pods. */
+/**
+ * Matches a CIDR with the semantics of the API: for Cilium it only matches addresses outside the cluster, and for admin
+ * policies it also matches pods.
+ */
 function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }: PeerContext): Truth {
   if (api === 'admin' && end.type === 'pod' && end.podIPs.length === 0 && hasAllIpv4(block)) return true
   const isOutside = api !== 'cilium' || matchLocations(end, WORLD)
@@ -97,7 +106,10 @@ function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }
   return isOutside === true ? matches : allHold([isOutside, matches])
 }
 
-/** A pod whose address is unknown is assumed to match no block, unless it has `mayMatchIpBlocks`. */
+/**
+ * Matches an ipBlock against an endpoint's addresses. A pod with an unknown address is assumed not to match, unless it
+ * has `mayMatchIpBlocks`.
+ */
 function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth {
   if (!parseIpBlock(block).cidr) return isIncomplete && [FILLED_IN]
   if (isApiServer(end) && isOnlyApiServiceIp(block)) return false
@@ -112,7 +124,10 @@ function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth
   return addressesOfEndpoint(end).some(ip => isInIpBlock(block, ip)) && (!isIncomplete || dependsOnTemplate(true))
 }
 
-/** An unknown address is taken to be IPv4, which all but IPv6-only clusters have, so "::/0" stays a condition. */
+/**
+ * Checks whether a block matches any unknown address. Such an address is assumed to be IPv4, as in all but IPv6-only
+ * clusters, so "::/0" only matches conditionally.
+ */
 export const hasAllIpv4 = ({ cidr, except }: IPBlock): boolean => cidr === '0.0.0.0/0' && except.length === 0
 
 /** Whether a block contains a pod, whatever its IPv4 address is. No pod has a link-local one, like a cloud's metadata service. */

@@ -20,24 +20,30 @@ import type { PodEndpoint } from './endpoint.ts'
 export interface IndexedPolicy {
   object: KubernetesObject
   policy: NetworkPolicy
-  /** CLUSTER_WIDE if it can select pods in all of them. */
+  /** CLUSTER_WIDE if the policy can select pods in all namespaces. */
   namespace: string
-  /** Whose meaning its selectors and peers have. Cilium also gives its own to NetworkPolicies. */
+  /**
+   * The API whose semantics apply to the selectors and peers. In a Cilium cluster, this is "cilium" for NetworkPolicies
+   * too.
+   */
   api: PolicyApi
   tier: Tier
   /** Its incomplete parts can differ from what is written. */
   isTemplate: boolean
   /** A template may make it isolate in further directions. */
   hasOpenTypes: boolean
-  /** "shop/default-deny"; the other kinds have their kind before it. */
+  /** "shop/default-deny", prefixed with the kind unless it is a NetworkPolicy. */
   title: string
-  /** Counts the policies of a namespace. */
+  /** The position among the namespace's NetworkPolicies. For other kinds, the index of the spec in its object. */
   number: number
 }
 
 export const CLUSTER_WIDE = ''
 
-/** The policies that are not NetworkPolicies have this key. One of them can change the meaning of all others. */
+/**
+ * The partition key of all policies that are not NetworkPolicies. They are not split by namespace, because each can
+ * affect how all other policies are evaluated.
+ */
 export const OTHER_KINDS = ''
 
 export interface PolicyIndex {
@@ -45,19 +51,22 @@ export interface PolicyIndex {
   inNamespace(namespace: string): readonly IndexedPolicy[]
   /** Administrator policies by priority, and Cilium's policies. */
   ofOtherKinds: readonly IndexedPolicy[]
-  /** Those of all kinds that can be about the pods of a namespace. */
+  /** The policies of all kinds that can apply to the pods of a namespace. */
   around(namespace: string): readonly IndexedPolicy[]
-  /** Those of `around` that may select a pod, in the same order. The others certainly do not. */
+  /** A prefilter of `around`, in the same order: omits policies that certainly do not select the pod. */
   candidates(pod: PodEndpoint): readonly IndexedPolicy[]
-  /** The cluster has a policy of Cilium, so this is taken to be its network plugin. */
+  /** Cilium is assumed to be the network plugin, because the cluster has a Cilium policy. */
   isCilium: boolean
   /** The patterns of all dns rules of Cilium. */
   lookups: readonly string[]
-  /** Those of engines that are not evaluated. */
+  /** The policies of other engines, which are not evaluated. */
   others: readonly OtherPolicy[]
 }
 
-/** The objects by `partitionOf`. Those whose namespace a template fills in can be in any. */
+/**
+ * Returns a lookup of policy objects by partition key (`partitionOf`). Policies with a templated namespace are included
+ * in every namespace.
+ */
 export function policiesByNamespace(
   objects: readonly KubernetesObject[],
 ): (namespace: string) => readonly KubernetesObject[] {
@@ -66,7 +75,7 @@ export function policiesByNamespace(
   return key => [...(groups.get(key) ?? []), ...(key === OTHER_KINDS || hasPlaceholder(key) ? [] : open)]
 }
 
-/** Reads the NetworkPolicies of a namespace on first use. */
+/** Builds the policy index. The NetworkPolicies of a namespace are read lazily. */
 export function indexPolicies(
   objectsIn: (key: string) => readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
@@ -78,7 +87,7 @@ export function indexPolicies(
   const isCilium = ofOtherKinds.some(({ api }) => api === 'cilium')
   const api = isCilium ? 'cilium' : 'kubernetes'
   const inNamespace = memoize((namespace: string) =>
-    // A pod in an unknown namespace has the same key.
+    // An unknown namespace is "", which collides with the key OTHER_KINDS.
     namespace === OTHER_KINDS
       ? []
       : objectsIn(namespace).map((object, number) => toIndexed(object, read(object), api, number)),
@@ -103,7 +112,10 @@ export function indexPolicies(
   }
 }
 
-/** Their peers can be Nodes, Services and CiliumCIDRGroups, so they are read for one cluster. */
+/**
+ * Returns a cached reader for admin and Cilium policies. The cache is per cluster, because peers resolve to its Nodes,
+ * Services and CiliumCIDRGroups.
+ */
 const otherKindsIn = (cluster: ManifestCluster) =>
   memoizeByObject((object: KubernetesObject): IndexedPolicy[] => {
     const api = policyApiOf(object)
@@ -166,7 +178,7 @@ function toIndexed(object: KubernetesObject, policy: NetworkPolicy, api: PolicyA
 const partitionOf = (object: KubernetesObject): string =>
   policyApiOf(object) === 'kubernetes' ? readPolicyNamespace(object) : OTHER_KINDS
 
-/** All policies whose namespace a template fills in are neighbors. */
+/** Returns the partition key for a namespace. All templated namespaces share one key. */
 export const namespaceNeighborKey = (namespace: string): string => (hasPlaceholder(namespace) ? PLACEHOLDER : namespace)
 
 export const policyPartitionKey = (object: KubernetesObject): string => namespaceNeighborKey(partitionOf(object))

@@ -9,23 +9,25 @@ import { portsOfRule } from './ports.ts'
 import { createPeerContext, directionOfSide, type SelectedPolicy, type TrafficSide } from './selection.ts'
 import { decideTieredPolicies, type TieredDecision, type TierInput } from './tiers.ts'
 
-/** What the policies on one side say about all ports. */
+/** The decision of one side's policies for all ports. */
 export interface PolicyDecision extends TieredDecision {
-  /** Those that select the pod for this side, or may select it. */
+  /** The policies that select the pod for this side, or may select it. */
   policies: readonly SelectedPolicy[]
   /** The allowed ports if the files are taken literally, and pods have only the labels that they show. */
   asWritten(): PortSet<Reason>
 }
 
-/** An endpoint with a small number that no other one has. Arrays are fast enough for millions of pairs; maps are not. */
+/**
+ * An endpoint with a unique index for array-based caches. Arrays are fast enough for millions of pairs; maps are not.
+ */
 export interface NumberedEndpoint {
   end: Endpoint
   number: number
-  /** Equal for endpoints on which each port of a rule means the same. */
+  /** A cache key that is equal for destinations on which every rule port resolves to the same numbers. */
   portsKey: string
 }
 
-/** The policies that select some pods on one side. It returns the same object if the same rules match. */
+/** Evaluates the policies that select a pod on one side. Returns the same cached object if the same rules match. */
 export type PolicySet = (peer: NumberedEndpoint, destination: NumberedEndpoint) => PolicyDecision
 
 /** The rules of a policy that match an endpoint. `key` is equal for equal lists, and "" if there are none. */
@@ -36,7 +38,7 @@ interface Matches {
 
 const NO_MATCHES: Matches = { key: '', reasons: [] }
 
-/** A policy for one side and one namespace. */
+/** Returns the rules of one policy that match a peer, for a fixed side and namespace. */
 export type Matcher = (peer: NumberedEndpoint) => Matches
 
 export function createPolicyMatcher(selected: SelectedPolicy, side: TrafficSide, namespace: string): Matcher {
@@ -55,14 +57,14 @@ export function createPolicyMatcher(selected: SelectedPolicy, side: TrafficSide,
       reasons.push({ ...selected, rule, action: actionOfRule(rule), matches })
     }
     if (!reasons && added.length === 0) return NO_MATCHES
-    // An added rule can come first, which only matters if the rules have an order.
+    // A rule that a template adds could come first, which only matters if the rules are ordered.
     reasons = policy.extension ? [...added, ...(reasons ?? [])] : [...(reasons ?? []), ...added]
     const key = reasons.map(({ rule, matches }) => `${rule && rules.indexOf(rule)}${keyOfTruth(matches)}`).join()
     return getOrAdd(distinct, key, { key: `${distinct.size}`, reasons })
   })
 }
 
-/** `matchers` has one for each policy. */
+/** Combines the matchers, one per policy, into a `PolicySet` that caches decisions by the set of matching rules. */
 export function createPolicySet(policies: readonly SelectedPolicy[], matchers: readonly Matcher[]): PolicySet {
   const distinct = new Map<string, (destination: NumberedEndpoint) => PolicyDecision>()
   const decisionsFor = cacheByEndpoint(peer => {
@@ -76,7 +78,10 @@ export function createPolicySet(policies: readonly SelectedPolicy[], matchers: r
   return (peer, destination) => decisionsFor(peer)(destination)
 }
 
-/** The decisions for all endpoints that match the same rules as `peer`. They differ only in the ports of the destination. */
+/**
+ * Returns the decision function for all peers that match the same rules as `peer`. The decision then only depends on
+ * the destination's named ports and targetPort.
+ */
 function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly Matcher[], peer: NumberedEndpoint) {
   const reasons = matchers.flatMap(matcher => matcher(peer).reasons)
   const hasNames = reasons.some(({ rule }) => rule?.ports.some(({ port }) => typeof port === 'string'))
@@ -87,7 +92,7 @@ function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly
     if (cachedDecision) return cachedDecision
     const input = { policies, matched: reasons.flatMap(reason => portsFor(reason, end)) }
     const { mayAllow, mayDeny, delegated } = decideTieredPolicies(input)
-    const asWritten = once(() => (isCertain(input) ? mayAllow : decideTieredPolicies(literally(input)).mayAllow))
+    const asWritten = once(() => (isCertain(input) ? mayAllow : decideTieredPolicies(resolveAsWritten(input)).mayAllow))
     return getOrAdd(known, key, { policies, mayAllow, mayDeny, delegated, asWritten })
   }
 }
@@ -104,8 +109,11 @@ const isCertain = ({ policies, matched }: TierInput): boolean =>
   policies.every(({ selects }) => selects === true) &&
   matched.every(({ reasons }) => reasons.every(({ matches }) => matches === true))
 
-/** Without what is false as written, and without the conditions of the rest. */
-function literally({ policies, matched }: TierInput): TierInput {
+/**
+ * Resolves all conditions by taking the files literally: drops the policies and matches that are false as written, and
+ * makes the rest certain.
+ */
+function resolveAsWritten({ policies, matched }: TierInput): TierInput {
   const certain = memoize((reason: Reason): Reason => ({ ...reason, selects: true, matches: true }))
   return {
     policies: policies.flatMap(selected => (holdsAsWritten(selected.selects) ? [{ ...selected, selects: true }] : [])),
@@ -115,7 +123,7 @@ function literally({ policies, matched }: TierInput): TierInput {
   }
 }
 
-/** Equal for truths that no answer can tell apart. */
+/** Serializes the conditions of a `Truth` as a cache key. Both booleans give "". */
 export const keyOfTruth = (truth: Truth): string =>
   typeof truth === 'boolean'
     ? ''

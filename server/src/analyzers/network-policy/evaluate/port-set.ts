@@ -31,7 +31,7 @@ export const toPortSet = (ranges: readonly Omit<PortRange<never>, 'reasons'>[]):
 export const includesPort = ({ protocol, first, last }: PortRange<unknown>, asked: Port): boolean =>
   protocol === asked.protocol && first <= asked.port && asked.port <= last
 
-/** Why some ranges contain a port. */
+/** Returns the reasons of all ranges that contain the port. */
 export const reasonsAtPort = <Reason>(ranges: readonly PortRange<Reason>[], port: Port): Reason[] =>
   ranges.flatMap(range => (includesPort(range, port) ? range.reasons : []))
 

@@ -5,19 +5,23 @@ import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
 import type { Endpoint } from './endpoint.ts'
 import { everyPort, includesPort, type PortRange, type Protocol } from './port-set.ts'
 
-/** Ranges that may overlap, each with when it is meant. */
-type MeantPorts = readonly PortRange<Truth>[]
+/** Port ranges that may overlap, each with the condition under which it applies. */
+type ConditionalPorts = readonly PortRange<Truth>[]
 
 /** The ports that a rule allows on a destination. An empty list means all of them, and a template may add to each list. */
-export function portsOfRule({ ports, open }: NetworkPolicyRule, destination: Endpoint, isTemplate = false): MeantPorts {
+export function portsOfRule(
+  { ports, open }: NetworkPolicyRule,
+  destination: Endpoint,
+  isTemplate = false,
+): ConditionalPorts {
   const mayGrow = isTemplate && open
   if (ports.length === 0) return everyPort<Truth>(mayGrow ? dependsOnTemplate(true) : true)
   const listed = ports.flatMap(port => resolvePolicyPort(port, destination, isTemplate))
   return mayGrow ? [...listed, ...everyPort([FILLED_IN])] : listed
 }
 
-/** The ports that one item of `ports` means: by number, by range, or by its name on the destination. */
-export function resolvePolicyPort(item: PolicyPort, destination: Endpoint, isTemplate = false): MeantPorts {
+/** Resolves one item of `ports` to port ranges. A name is looked up in the destination's container ports. */
+export function resolvePolicyPort(item: PolicyPort, destination: Endpoint, isTemplate = false): ConditionalPorts {
   if (item.isAnyProtocol)
     return PROTOCOLS.flatMap(protocol =>
       resolvePolicyPort({ ...item, protocol, isAnyProtocol: false }, destination, isTemplate),
@@ -25,18 +29,19 @@ export function resolvePolicyPort(item: PolicyPort, destination: Endpoint, isTem
   const protocol = PROTOCOLS.find(known => known === protocolOfPort(item))
   const written = (when: Truth) => (protocol ? writtenPorts(item, protocol, destination, when) : [])
   if (isTemplate && item.incomplete) return [...written(dependsOnTemplate(true)), ...everyPort([FILLED_IN])]
-  const doubt = doubtAbout(item, destination)
+  const doubt = matchUnknownPort(item, destination)
   if (!protocol || !doubt) return written(true)
   const asWritten = doubt === true ? [] : written(doubt.map(condition => ({ ...condition, isAsWritten: true })))
   return [...asWritten, { protocol, first: LOWEST, last: HIGHEST, reasons: [doubt] }]
 }
 
+/** Resolves a port item literally, ignoring templates and unknown ports. Each range gets the condition `when`. */
 function writtenPorts(
   { port, endPort }: PolicyPort,
   protocol: Protocol,
   destination: Endpoint,
   when: Truth,
-): MeantPorts {
+): ConditionalPorts {
   const range = (first: number, last: number) =>
     first <= last && first <= HIGHEST && last >= LOWEST
       ? [{ protocol, first: Math.max(first, LOWEST), last: Math.min(last, HIGHEST), reasons: [when] }]
@@ -51,8 +56,11 @@ function writtenPorts(
   )
 }
 
-/** When the item means any requested number, because the ports of the pods are unknown; false if they are known. */
-function doubtAbout({ port, endPort }: PolicyPort, pods: Endpoint): Truth {
+/**
+ * Returns the condition under which the item matches the requested port if the destination's targetPort or port names
+ * are unknown. Returns false if they are known.
+ */
+function matchUnknownPort({ port, endPort }: PolicyPort, pods: Endpoint): Truth {
   if (port === undefined || pods.type === 'address') return false
   const { title, targetPort } = pods
   if (targetPort !== undefined) {
@@ -68,7 +76,7 @@ function doubtAbout({ port, endPort }: PolicyPort, pods: Endpoint): Truth {
 /** An address has no named ports. */
 const ANY_ADDRESS: Endpoint = { type: 'address', title: '', ip: undefined }
 
-/** Whether a rule as written allows a port, whatever its peers are. Names count only with a destination. */
+/** Checks whether a rule as written covers a port, ignoring its peers. Named ports only match if `to` is given. */
 export const opensPort = (
   rule: NetworkPolicyRule,
   protocol: string,

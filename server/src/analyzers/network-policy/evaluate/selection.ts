@@ -61,14 +61,17 @@ const DESPITE_POLICY_TYPES = holdsOnlyIf(
   'Cilium enforces the rules of a direction that policyTypes omits (cilium#48703)',
 )
 
-/** Whether a policy has a say about a direction. */
+/** Checks whether a policy affects traffic in a direction. */
 export function appliesToDirection({ policy, api, hasOpenTypes }: IndexedPolicy, direction: Direction): Truth {
   const hasRules = rulesForDirection(policy, direction).length > 0
   if (policy.extension ? hasRules : isolatesDirection(policy, direction)) return true
   return hasOpenTypes ? [FILLED_IN] : api === 'cilium' && hasRules && DESPITE_POLICY_TYPES
 }
 
-/** Whether a policy is about a pod that is one of its candidates. */
+/**
+ * Checks whether a policy selects a pod. The caller must ensure that the policy applies to the pod's namespace, as
+ * `candidates` does.
+ */
 export function matchPolicySelector({ policy, api, namespace, isTemplate }: IndexedPolicy, pod: PodEndpoint): Truth {
   const hasLabels =
     isSelectablePod(pod, api) && matchSelector(policy.podSelector, withLabelsForApi(pod, api), isTemplate)
@@ -88,7 +91,10 @@ export const createPeerContext = (
   lookups,
 })
 
-/** The first policy that is not evaluated and may be about an end. It can allow or deny whatever the others say. */
+/**
+ * Finds the first policy that may apply to an end, but is not evaluated: another engine's policy, or a Cilium node
+ * policy. It could override any verdict.
+ */
 export function findUnevaluatedPolicy(
   end: Endpoint,
   index: PolicyIndex,
@@ -98,7 +104,7 @@ export function findUnevaluatedPolicy(
     end.type === 'pod' &&
     sides.includes(side) &&
     (namespace === undefined || namespace === end.namespace || hasPlaceholder(namespace))
-  // Cilium only applies these with an option.
+  // Cilium only enforces node policies if an option enables them.
   const isForNode = (indexed: IndexedPolicy) =>
     indexed.policy.extension?.isForNodes &&
     !indexed.policy.extension.rejection &&

@@ -14,19 +14,25 @@ import { type Condition, dependsOnTemplate, type Truth } from '../../truth.ts'
 export interface Labeled {
   title: string
   labels: Labels
-  /** No file shows it, so it may also have other labels. */
+  /** The object is in no file, so it may also have other labels. */
   unknown: boolean
   /** A template may add labels. */
   incomplete: boolean
-  /** The labels that it may have or lack, whatever `labels` says. */
+  /** The label keys whose presence and value are unknown, regardless of `labels`. */
   openKeys?: readonly string[]
-  /** The open keys that it certainly has, with a value that is this prefix and an unknown number. */
+  /**
+   * The open keys that are certainly present, each mapped to the prefix of its value. The rest of the value is an
+   * unknown number.
+   */
   numberedLabels?: Labels | undefined
 }
 
-/** Whether a selector matches, whatever the labels are that the files do not show. A template may add conditions to it. */
+/**
+ * Matches a selector against partly known labels. Returns a boolean if unknown labels and templates cannot change the
+ * result, and otherwise the conditions for a match.
+ */
 export function matchSelector(selector: LabelSelector, labeled: Labeled, isTemplate = false): Truth {
-  // Most pairs of a pod and a selector end here.
+  // Fast path: most pairs of a pod and a selector fail on a known label.
   for (const [key, value] of selector.matchLabels) {
     const had = labeled.labels.get(key)
     if (had === undefined || had === value || hasPlaceholder(had) || hasPlaceholder(value)) break

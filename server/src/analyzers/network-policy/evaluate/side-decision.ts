@@ -1,4 +1,6 @@
-/** What the ends change about the decision of the policies: loopback, the pod's node, hostNetwork and other engines. */
+/**
+ * Adjusts the policies' decision for special cases: loopback, the pod's own node, hostNetwork and other policy engines.
+ */
 import { type Condition, FILLED_IN, holdsOnlyIf } from '../../truth.ts'
 import { combineCases, type PortDecision, uncertainPorts } from './decision.ts'
 import { type Endpoint, isLoopback, isSameAddress, type PodEndpoint } from './endpoint.ts'
@@ -12,7 +14,7 @@ export interface SideDecision extends PortDecision {
   byPolicies: PolicyDecision
   /** A policy that is not evaluated, and that can change the result for every port. */
   engine: { title: string } | undefined
-  /** What else the result depends on than the conditions of the policies. */
+  /** Unknown facts that the result depends on, apart from the policies' conditions. These are not unread sources. */
   gaps: readonly Condition[]
 }
 
@@ -20,11 +22,12 @@ export interface SideDecision extends PortDecision {
 export interface SidePolicies {
   side: TrafficSide
   policies: readonly SelectedPolicy[]
-  /** A NetworkPolicy may apply to it, and the network plugin is unknown. */
+  /** A NetworkPolicy may apply to the end, and the network plugin is unknown. */
   isUpToPlugin: boolean
   isCilium: boolean
 }
 
+/** Determines whether the policies decide a side, or which special case takes precedence. */
 export function findDecisionBasis(
   selectedEnd: Endpoint,
   peer: Endpoint,
@@ -40,13 +43,19 @@ export function findDecisionBasis(
   return isSamePod(selectedEnd, peer) && !selectedEnd.unknown ? 'loopback' : 'policies'
 }
 
-/** No plugin isolates a pod from what its own node sends. Only Cilium isolates it in the other direction. */
+/**
+ * Checks whether the peer is the pod's own node, and exempt from isolation. Every plugin exempts ingress from the node;
+ * only Cilium isolates egress to it.
+ */
 function isExemptNode(pod: PodEndpoint, peer: Endpoint, { side, isCilium }: SidePolicies): boolean {
   if (side === 'ingress' && locationsOfEndpoint(peer).every(location => location === 'host')) return true
   return !isCilium && peer.type === 'address' && peer.ip !== undefined && pod.hostIPs.some(isSameAddress(peer.ip))
 }
 
-/** Rules for several locations can together allow a port that none of them certainly allows. */
+/**
+ * Merges the decisions for each possible location of the peer. Rules for different locations can together allow a port
+ * that no single rule certainly allows.
+ */
 export function combineLocations(
   decision: SideDecision,
   cases: readonly (SideDecision & { end: Endpoint })[],
@@ -74,7 +83,10 @@ const NO_GAPS: readonly Condition[] = []
 
 const mayUseHostNetwork = (end: Endpoint): boolean => end.type === 'pod' && end.workload?.mayUseHostNetwork === true
 
-/** A name that no file shows can be one pod or a workload with replicas, and a template can turn on hostNetwork. */
+/**
+ * Lists the unknown facts about the ends that the verdict depends on: how the plugin treats hostNetwork, whether a
+ * template enables hostNetwork, and whether an unknown name is one pod or has replicas.
+ */
 export function findSideGaps(why: SideDecision['why'], selectedEnd: Endpoint, peer: Endpoint): readonly Condition[] {
   if (why === 'host-network' || why === 'host-network-peer') {
     const { title } = why === 'host-network' ? selectedEnd : peer
@@ -94,6 +106,10 @@ export function findSideGaps(why: SideDecision['why'], selectedEnd: Endpoint, pe
     .map(({ title }) => ({ ...FILLED_IN, holds: () => `${title} does not use hostNetwork` }))
 }
 
+/**
+ * Applies the special case in `why` to the policies' decision. A port whose verdict is unknown ends up in both
+ * `mayAllow` and `mayDeny`.
+ */
 export function decideSide(side: Omit<SideDecision, keyof PortDecision>): SideDecision {
   const { why, byPolicies, engine, gaps } = side
   const { mayAllow, mayDeny, delegated } = byPolicies

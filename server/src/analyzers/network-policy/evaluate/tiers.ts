@@ -1,4 +1,7 @@
-/** How the rules that match decide: the Admin tier first, then NetworkPolicies with Cilium's, then the Baseline tier. */
+/**
+ * Resolves matching rules by precedence: the Admin tier, then NetworkPolicies and Cilium policies, then the Baseline
+ * tier.
+ */
 
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
@@ -28,7 +31,7 @@ export interface TierInput {
 }
 
 export interface TieredDecision extends PortDecision {
-  /** The ports that the Admin tier may leave to the others. */
+  /** The ports that the Admin tier may pass on to later tiers. */
   delegated: PortSet<unknown>
 }
 
@@ -38,7 +41,7 @@ type TierDecision = PortDecision & { mayPass: PortSet<Reason> }
 const every = (test: (reason: Reason) => boolean) => (match: Match) => match.reasons.every(test)
 const isMatching = every(({ matches }) => matches === true)
 const isCertain = every(({ selects, matches }) => selects === true && matches === true)
-const does = (wanted: Action) => every(({ action }) => action === wanted)
+const hasAction = (wanted: Action) => every(({ action }) => action === wanted)
 const policyOf = ({ reasons }: Match) => reasons[0]?.indexed as IndexedPolicy
 
 const without = <T>(ports: PortSet<T>, matches: readonly Match[]): PortSet<T> =>
@@ -47,10 +50,13 @@ const without = <T>(ports: PortSet<T>, matches: readonly Match[]): PortSet<T> =>
 const isolatedBy = (policy: SelectedPolicy, decided: readonly Match[]): PortSet<Reason> =>
   without(everyPort<Reason>({ ...policy, rule: undefined, action: 'Isolate', matches: true }), decided)
 
-/** One rule that denies a port is enough, and otherwise one that allows it. Without either, it matters whether the pod is isolated. */
+/**
+ * Decides the NetworkPolicy tier, whose rules are unordered: deny wins over allow. An unmatched port is denied if the
+ * pod is isolated, and otherwise passed on.
+ */
 function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
-  const [certain, denying] = [matched.filter(isCertain), matched.filter(does('Deny'))]
-  const mayAllow = without(unionOfPorts(matched.filter(does('Accept'))), denying.filter(isCertain))
+  const [certain, denying] = [matched.filter(isCertain), matched.filter(hasAction('Deny'))]
+  const mayAllow = without(unionOfPorts(matched.filter(hasAction('Accept'))), denying.filter(isCertain))
   const isolating = policies.find(({ selects, isolates }) => isolates && selects === true)
   if (isolating)
     return { mayAllow, mayDeny: unionOfPorts([...denying, ...isolatedBy(isolating, certain)]), mayPass: [] }
@@ -62,7 +68,10 @@ function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
   return { mayAllow, mayDeny: unionOfPorts([...denying, ...isolated]), mayPass: without(EVERY_PORT, certain) }
 }
 
-/** The first rule that matches decides. Of policies with the same priority, each can be the first. */
+/**
+ * Decides the Admin or Baseline tier, where the first matching rule wins. Policies with the same priority can apply in
+ * any order.
+ */
 function decideInOrder({ matched }: TierInput): TierDecision {
   const decidingMatches: Match[] = []
   let open = EVERY_PORT
@@ -71,7 +80,7 @@ function decideInOrder({ matched }: TierInput): TierDecision {
     decidingMatches.push(...first.flatMap(match => withTies(match, first)))
     open = without(open, first.filter(isCertain))
   }
-  const ports = (action: Action) => decidingMatches.filter(does(action))
+  const ports = (action: Action) => decidingMatches.filter(hasAction(action))
   return {
     mayAllow: unionOfPorts(ports('Accept')),
     mayDeny: unionOfPorts(ports('Deny')),
@@ -92,6 +101,10 @@ function firstMatches(matches: readonly Match[], ports: PortSet<never>): Match[]
 export const formatPolicyOrder = (indexed: IndexedPolicy): string =>
   `the order of the policies with priority ${priorityOfPolicy(indexed)} in the ${indexed.tier} tier`
 
+/**
+ * Makes a match conditional on the policy order for the ports where another policy of the same priority has a different
+ * action.
+ */
 function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
   const matchPolicy = policyOf(match)
   const alternatives = level.filter(
@@ -102,7 +115,7 @@ function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
   )
 }
 
-/** The same ports. On those of `part`, the rules of administrators only count under a condition. */
+/** Adds a condition to the admin policies' reasons for the ports in `part`. The set of ports is unchanged. */
 function withCondition(
   ports: PortSet<Reason>,
   part: PortSet<unknown>,
@@ -126,12 +139,14 @@ const DECIDE: Readonly<Record<Tier, (input: TierInput) => TierDecision>> = {
   Baseline: decideInOrder,
 }
 
-const only = ({ policies, matched }: TierInput, test: (policy: IndexedPolicy) => boolean): TierInput => ({
+const filterTierInput = ({ policies, matched }: TierInput, test: (policy: IndexedPolicy) => boolean): TierInput => ({
   policies: policies.filter(({ indexed }) => test(indexed)),
   matched: matched.filter(match => test(policyOf(match))),
 })
 
-/** Each tier decides about the ports that those before it pass on. What the last one passes on is allowed. */
+/**
+ * Evaluates the tiers in order, each on the ports that earlier tiers passed on. Ports that no tier decides are allowed.
+ */
 function decideByTiers(input: TierInput): TieredDecision {
   // Most pods have only NetworkPolicies.
   if (input.policies.every(({ indexed }) => indexed.tier === 'NetworkPolicy')) {
@@ -146,7 +161,7 @@ function decideByTiers(input: TierInput): TieredDecision {
   let passed: PortSet<Reason> = EVERY_PORT
   let delegated = passed
   for (const tier of TIERS) {
-    const tierInput = only(input, policy => policy.tier === tier)
+    const tierInput = filterTierInput(input, policy => policy.tier === tier)
     if (tierInput.policies.length === 0) continue
     const { mayAllow, mayDeny, mayPass } = DECIDE[tier](tierInput)
     cases.push({ mayAllow: intersectPorts(passed, mayAllow), mayDeny: intersectPorts(passed, mayDeny) })
@@ -156,16 +171,22 @@ function decideByTiers(input: TierInput): TieredDecision {
   return { ...combineCases([...cases, { mayAllow: passed, mayDeny: [] }]), delegated }
 }
 
-/** kube-apiserver converts between the versions of one kind, so they count as one. */
+/**
+ * Returns a canonical apiVersion for an admin policy's kind, because kube-apiserver converts between the versions of
+ * one kind.
+ */
 const versionOf = ({ api, object }: IndexedPolicy) =>
   api === 'admin' ? USUAL_VERSIONS[adminKindOf(object)] : undefined
 
-/** The API does not say how its two versions work together, so each is evaluated without the other. */
+/**
+ * Decides all ports for one side. The API does not define how ClusterNetworkPolicy interacts with the two older kinds,
+ * so each version is evaluated separately, and the results are merged.
+ */
 export function decideTieredPolicies(input: TierInput): TieredDecision {
   const versions = new Set(input.policies.flatMap(({ indexed }) => versionOf(indexed) ?? []))
   if (versions.size < 2) return decideByTiers(input)
   const cases = Array.from(versions, version =>
-    decideByTiers(only(input, indexed => (versionOf(indexed) ?? version) === version)),
+    decideByTiers(filterTierInput(input, indexed => (versionOf(indexed) ?? version) === version)),
   )
   const both = combineCases(cases)
   const weaken = (ports: PortSet<Reason>) =>

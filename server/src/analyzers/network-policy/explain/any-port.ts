@@ -1,4 +1,4 @@
-/** A connection without a port: the ports that are allowed, and one of them whose evaluation shows why. */
+/** Answers a query without a port: finds all allowed ports, and picks one example port to explain. */
 
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
@@ -26,12 +26,16 @@ type Ports = PortSet<unknown>
 interface Decided {
   allowed: Ports
   uncertain: Ports
-  /** Ports that one side allows. Of the denied ports, these tell the most. */
+  /** Ports that at least one side may allow. They are the most informative examples of a denial. */
   halfOpen: Ports
   /** The same rules decide about all ports that are allowed, or one side denies all. */
   isUniform: boolean
 }
 
+/**
+ * Evaluates all ports, and returns the evaluation of an example port with notes about the others. The example is
+ * preferably an allowed port that the destination declares.
+ */
 export function evaluateAnyPort(
   asked: Connection,
   evaluator: Evaluator,
@@ -51,8 +55,8 @@ export function evaluateAnyPort(
   const candidates = isForwarded ? declared : ofProtocol
   const decided = isForwarded ? decideEach(declared, at) : decideAll(resolveAt('TCP', 0), ofProtocol, evaluator)
   const { allowed, uncertain, halfOpen, isUniform } = decided
-  const telling = [allowed, uncertain, halfOpen, candidates].find(set => set.length > 0) ?? candidates
-  const example = (intersectPorts(declared, telling)[0] ?? telling[0]) as PortRange<unknown>
+  const exampleCandidates = [allowed, uncertain, halfOpen, candidates].find(set => set.length > 0) ?? candidates
+  const example = (intersectPorts(declared, exampleCandidates)[0] ?? exampleCandidates[0]) as PortRange<unknown>
   const evaluated = at(example)
   const shown = allowed.length > 0 ? allowed : uncertain.length > 0 ? uncertain : candidates
   const examplePortText = formatPortRanges([{ ...example, last: example.first }])
@@ -78,7 +82,7 @@ export function evaluateAnyPort(
   }
 }
 
-/** Each port has a reason of its own, so that adjacent ones stay apart. */
+/** Converts single ports to a port set. Each port gets a distinct reason, so that adjacent ports are not merged. */
 const toSet = (ports: readonly { protocol: string; port: number }[]): Ports =>
   unionOfPorts(
     ports.flatMap(port =>
@@ -97,6 +101,7 @@ function decideEach(ports: Ports, at: (port: PortRange<unknown>) => EvaluatedCon
   return { allowed: where(true), uncertain: where('depends'), halfOpen: [], isUniform: false }
 }
 
+/** Classifies all `ports` with a single evaluation, for a destination whose ports no Service remaps. */
 function decideAll({ from, to }: ResolvedConnection, ports: Ports, evaluator: Evaluator): Decided {
   const direct = evaluator.connection(from, to)
   const asSent = <Reason>(set: PortSet<Reason>) => (isTunneled(from, to) ? applyMeshTunnel(set) : set)

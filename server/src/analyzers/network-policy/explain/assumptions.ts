@@ -10,7 +10,7 @@ import type { NetworkPolicyRuleResult, SideResult } from './results.ts'
 
 export type Assumption = ConnectionOutcome['assumes'][number]
 
-/** The assumptions of an answer about what network plugins do, each one once. */
+/** Lists the assumptions about the network plugin that an answer relies on, without duplicates. */
 export function listPluginAssumptions(sides: readonly SideResult[], cluster: ManifestCluster): Assumption[] {
   return [...new Set(sides.flatMap(side => assumptionsOfSide(side, cluster)))]
 }
@@ -27,14 +27,19 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): A
   ]
 }
 
-/** Cilium gives the same meaning as other plugins to a NetworkPolicy that has only selectors. */
+/**
+ * Checks whether the verdict relies on Cilium's semantics. A NetworkPolicy with only selectors means the same with
+ * every plugin.
+ */
 const restsOnCilium = ({ policies }: SideResult): boolean =>
   policies.some(
     ({ indexed: { api, policy }, rules }) =>
       api === 'cilium' && (policy.extension || rules.some(({ rule }) => rule.peers.some(({ ipBlock }) => ipBlock))),
   )
 
-/** Only a rule for every source allows kube-apiserver wherever it connects from. */
+/**
+ * Checks whether the verdict depends on where kube-apiserver connects from. It does not if a rule allows every source.
+ */
 const restsOnApiServer = ({ side, otherEnd: peer, verdict, policies }: SideResult): boolean =>
   side === 'ingress' &&
   isApiServer(peer) &&
@@ -45,7 +50,10 @@ function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
   return fitting.length > 0 && fitting.every(({ peers }) => peers.length > 0)
 }
 
-/** A source without the label can also use the tunnel, if it is a gateway or has a sidecar. */
+/**
+ * Checks whether the verdict relies on the ambient mesh's tunnel. A source without the mesh label can also use the
+ * tunnel, if it is a gateway or has a sidecar.
+ */
 const restsOnMesh = ({ side, selectedEnd, otherEnd: peer, port, why }: SideResult): boolean =>
   why === 'policies' &&
   port.protocol === TUNNEL.protocol &&

@@ -1,4 +1,7 @@
-/** Which of the rules that do not match needs the smallest repair. The reason of a denial names it. */
+/**
+ * Finds the non-matching rule that needs the smallest repair to allow a connection. The explanation of a denial names
+ * that rule.
+ */
 
 import { editDistance } from '../../../kubernetes/nearest.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
@@ -19,19 +22,19 @@ const REPAIRS = [
   'correction',
   /** A label or port is similar to that of the request. */
   'typo',
-  /** It names the peer, and a port that the destination does not declare. */
+  /** The rule matches the peer, but the destination declares none of its ports. */
   'unused port',
-  /** It has the port, and a peer lacks one condition. */
+  /** The rule matches the port, and a peer fails only one condition. */
   'near peer',
-  /** It has the port, and a peer that matches no pod. */
+  /** The rule matches the port, and has a peer that matches no pod. */
   'unused peer',
-  /** An egress rule names this destination, which has a further port. */
+  /** An egress rule names this destination, but lacks the port. */
   'port of the destination',
   'further peer',
   'further port',
-  /** It has every port, and lists several other peers. */
+  /** The rule allows every port, and lists several other peers. */
   'further peer of any port',
-  /** It does not name its peers, so a further port opens to all of them. */
+  /** The rule's peers are broad, so an added port would open to all of them. */
   'further port for all',
   'near peer of any port',
 ] as const
@@ -51,7 +54,10 @@ export function findClosestNetworkRule(side: SideResult): ClosestRule | undefine
   return repairs.sort((a, b) => REPAIRS.indexOf(a.repair) - REPAIRS.indexOf(b.repair))[0]
 }
 
-/** Whether a rule fails only for its ports, or only for its peers. Without ports, it has to list several peers or a near one. */
+/**
+ * Checks whether a rule fails only on its ports, or only on its peers. A rule without ports only counts if it has
+ * several peers, or a peer that nearly matches.
+ */
 export function isNearMiss(evaluation: NetworkPolicyRuleResult, side: SideResult): boolean {
   const { rule, ports, matches, peerMatches, portMatches } = evaluation
   if (matches !== false || side.ruling || rule.action !== undefined || rule.noMatch !== undefined) return false
@@ -59,7 +65,10 @@ export function isNearMiss(evaluation: NetworkPolicyRuleResult, side: SideResult
   return ports.length > 0 || rule.peers.length > 1 || findNearPeer(evaluation, side) !== undefined
 }
 
-/** Nearly every policy has a rule that allows DNS to any destination. Nobody would add another port to it. */
+/**
+ * Checks whether an egress rule only has DNS ports, while the query is for another port. Nearly every policy has such a
+ * rule, and no one would add a port to it.
+ */
 function isOnlyForDns({ rule }: NetworkPolicyRuleResult, { side, port }: SideResult): boolean {
   const isDnsRule = rule.ports.every(written => isDnsPort(written, 'UDP') || isDnsPort(written, 'TCP'))
   return side === 'egress' && isDnsRule && port.port !== 53 && port.port !== 5353
@@ -76,6 +85,7 @@ function misspellsOtherEnd({ peer, cause }: PeerResult, { otherEnd }: SideResult
   return !!findLabelTypo(peer.namespaceSelector, [otherEnd.namespaceLabels])
 }
 
+/** Classifies the repair that a near miss needs, and finds the peer that nearly matches. */
 function chooseRepair(placed: PlacedRule, side: SideResult): Pick<ClosestRule, 'nearPeer'> & { repair: Repair } {
   const { evaluation } = placed
   const { policy, object } = placed.policy.indexed

@@ -54,7 +54,7 @@ export function createConnectionExplainer(
       yield
     }
     const chosen = chooseAnswer(answers)
-    const object = chosen && (answering(chosen.evaluated) ?? objects[0] ?? anyOf(cluster))
+    const object = chosen && (findDecidingObject(chosen.evaluated) ?? objects[0] ?? findAnyObject(cluster))
     if (!object) return []
     const draft = explanationOf(request, chosen, { evaluate, object, cluster })
     const notes = () => [
@@ -71,19 +71,22 @@ interface PlacedAnswer extends SuggestedConnection {
   evaluated: EvaluatedConnection
 }
 
-/** The last answer is for a namespace without policies, so it has the least to tell. `condition` is "" if all agree. */
+/**
+ * Picks the answer to show if the ends can be in several namespaces. The last answer is the least informative (a
+ * namespace without policies), so an answer that differs from it wins. `condition` is "" if all answers agree.
+ */
 function chooseAnswer(answers: readonly PlacedAnswer[]): (PlacedAnswer & { notes: string[] }) | undefined {
   const last = answers.at(-1)
   if (!last) return undefined
   const differing = answers.find(({ evaluated }) => resultOf(evaluated) !== resultOf(last.evaluated))
   if (differing) return { ...differing, notes: [] }
   const isByPolicies = ({ evaluated }: PlacedAnswer) => evaluated.outcome.byPolicies.length > 0
-  const telling = isByPolicies(last) ? undefined : answers.find(isByPolicies)
-  if (!telling) return { ...last, condition: '', notes: [] }
+  const answerWithPolicies = isByPolicies(last) ? undefined : answers.find(isByPolicies)
+  if (!answerWithPolicies) return { ...last, condition: '', notes: [] }
   return {
-    ...telling,
+    ...answerWithPolicies,
     condition: '',
-    notes: [`This is the reason if ${telling.condition}; elsewhere, the answer is the same`],
+    notes: [`This is the reason if ${answerWithPolicies.condition}; elsewhere, the answer is the same`],
   }
 }
 
@@ -98,6 +101,10 @@ interface ExplanationContext {
   cluster: ManifestCluster
 }
 
+/**
+ * Builds the explanation for the chosen answer. The verdict becomes "depends" if a name looks mistaken or the namespace
+ * matters.
+ */
 function explanationOf(request: Connection, answer: PlacedAnswer, context: ExplanationContext): ExplanationDraft {
   const { evaluated, connection, condition } = answer
   const { evaluate, object, cluster } = context
@@ -153,8 +160,11 @@ function withResolvedNamespaceEnds(request: Connection, placed: Connection): Con
   return { ...request, from: endAt('from'), to: endAt('to') }
 }
 
-/** The first policy that denies, or else the first that allows, or else one of the two pods. */
-function answering({ egress, ingress }: EvaluatedConnection): KubernetesObject | undefined {
+/**
+ * Picks the object that the answer is attributed to: the first policy that denies, or else allows, or else applies. The
+ * fallback is an end's workload.
+ */
+function findDecidingObject({ egress, ingress }: EvaluatedConnection): KubernetesObject | undefined {
   const sides = [egress, ingress]
   const denied = sides.find(({ verdict }) => verdict === 'denied')
   const denying = denied && (denied.ruling?.policy ?? listDenyingPolicies(denied)[0] ?? denied.policies[0])
@@ -166,7 +176,7 @@ function answering({ egress, ingress }: EvaluatedConnection): KubernetesObject |
   )[0]
 }
 
-const anyOf = ({
+const findAnyObject = ({
   workloads,
   namespaces,
   services,

@@ -34,7 +34,10 @@ type ExampleLabels = { podLabels: Labels } | { namespaceLabels: Labels }
 
 type LabelsByEnd = Partial<Record<EndName, ExampleLabels>>
 
-/** Returns undefined if both ends are known, or the policies suggest no labels for them. */
+/**
+ * Assigns example labels to the unknown pods of a connection. Returns undefined if both ends are known, or the policies
+ * suggest no labels.
+ */
 export function withLikelyLabels(
   connection: Connection,
   evaluated: EvaluatedConnection,

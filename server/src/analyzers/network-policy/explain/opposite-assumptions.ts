@@ -18,17 +18,20 @@ import type { SideResult } from './results.ts'
 export interface OppositeVerdicts {
   ipBlocks?: string | undefined
   namespaceLabels?: string | undefined
-  /** Says that the limit on the labels to try applies. */
+  /** A note that some candidate labels were skipped because of the limit. */
   untried?: string | undefined
 }
 
 /** Evaluates the same connection with changed pods. */
 export type Reevaluate = (adjustPod: AdjustPod) => EvaluatedConnection
 
-/** The verdict with changed pods, if it is another definite one. */
+/** Reevaluates with adjusted pods. Returns the verdict only if it is definite and differs from the original. */
 type FindChangedVerdict = (adjustPod: AdjustPod) => string | undefined
 
-/** Words the assumptions that decide a definite answer, in the form of the lines for switches. */
+/**
+ * Describes the assumptions whose opposite would flip a definite verdict. The lines have the same form as for toggles:
+ * "With …: allowed".
+ */
 export function describeOppositeVerdicts(
   evaluated: EvaluatedConnection,
   reevaluate: Reevaluate,
@@ -55,7 +58,10 @@ function formatDefiniteOutcome({ allowed, ports }: ConnectionOutcome): string {
   return ports ? `allowed on ${formatPortRanges(ports)}` : 'allowed'
 }
 
-/** Words the verdict with a plugin that compares ipBlocks with pods, if it is allowed whatever their addresses are. */
+/**
+ * Returns a note if a denied connection would be allowed, for any pod addresses, by a plugin that matches pods against
+ * ipBlocks.
+ */
 function describeMatchingPlugin(
   { outcome }: EvaluatedConnection,
   findChangedVerdict: FindChangedVerdict,
@@ -71,13 +77,15 @@ function describeMatchingPlugin(
 /** Labels that a selector wants on a namespace that no file has. */
 interface WantedLabels {
   namespace: string
-  /** With those that the namespace already has. */
+  /** Includes the namespace's existing labels. */
   labels: Labels
   /** "the label metrics=enabled on namespace watch" */
   title: string
 }
 
-/** Words the first labels that change the verdict if a namespace that no file has gets them. */
+/**
+ * Returns a note for the first candidate labels that would flip the verdict if a namespace that is in no file had them.
+ */
 function describeLabeledNamespace(
   candidates: readonly WantedLabels[],
   findChangedVerdict: FindChangedVerdict,
@@ -100,7 +108,10 @@ function listLabelCandidates({ egress, ingress, ports }: EvaluatedConnection): W
   return [...new Map(candidates.map(wanted => [wanted.title, wanted])).values()]
 }
 
-/** Lists what the peers of a side want of the other end's namespace, and what cluster-wide policies want of the subject's. */
+/**
+ * Lists the missing namespace labels that a side's peers require of the other end, and that cluster-wide policies
+ * require of the selected end.
+ */
 function listWantedLabels(
   { selectedEnd, otherEnd, policies, others }: SideResult,
   isForAnyPort: boolean,

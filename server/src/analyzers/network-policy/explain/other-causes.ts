@@ -26,7 +26,10 @@ export function otherCausesOfFailure(
   return [`But ${from.title} cannot resolve the destination's name, because its egress to the cluster DNS is denied`]
 }
 
-/** Pods get the address of kube-apiserver from their environment, and that of a node from the downward API. */
+/**
+ * Guesses whether the client must resolve the destination's name. Pods get kube-apiserver's address from their
+ * environment, and a node's from the downward API.
+ */
 function needsDns({ asking: { connection, to } }: EvaluatedConnection): boolean {
   return !('ip' in connection.to) && !isApiServer(to) && !isNodeEndpoint(to) && connection.port !== 53
 }

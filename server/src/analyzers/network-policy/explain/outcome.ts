@@ -15,6 +15,7 @@ import { explainSideDecision, type ResolvedConnection } from './side-result.ts'
 
 type ByPolicy = ConnectionOutcome['byPolicies'][number]
 
+/** Summarizes both sides as the machine-readable outcome of a connection. */
 function outcomeOf(
   verdict: Verdict,
   egress: SideResult,
@@ -40,7 +41,7 @@ function outcomeOf(
   }
 }
 
-/** The rules that pass the connection on, and then what decides. */
+/** Lists a side's Pass rules, followed by the rules or policies that decide. */
 function byPolicies(result: SideResult): ByPolicy[] {
   const { side, why, passes, ruling } = result
   const rulings = [...passes.filter(pass => pass.evaluation !== ruling?.evaluation), ...(ruling ? [ruling] : [])]
@@ -55,7 +56,10 @@ function byPolicies(result: SideResult): ByPolicy[] {
 
 const EFFECTS = { Accept: 'allow', Deny: 'deny', Pass: 'pass' } as const
 
-/** If the side allows the connection, every rule that does; if not for certain, every isolating policy with the reason. */
+/**
+ * Lists the deciding policies of the NetworkPolicy tier: every allowing rule if the side allows the connection, and
+ * otherwise every isolating policy with its reason.
+ */
 function byAdditivePolicies({ side, verdict, policies: allPolicies }: SideResult): ByPolicy[] {
   const policies = allPolicies.filter(({ indexed }) => indexed.tier === 'NetworkPolicy')
   if (verdict !== 'allowed') {
@@ -78,7 +82,7 @@ function byAdditivePolicies({ side, verdict, policies: allPolicies }: SideResult
   return allowing.map(({ policy, rule }) => ({ direction: side, policy, effect: 'allow', rule: rule.index }))
 }
 
-/** The first rule whose peers match is the near miss. */
+/** Classifies why a policy does not allow the connection, based on the first rule whose peers match. */
 function reasonOf({ rules }: PolicyResult): Pick<ByPolicy, 'reason' | 'rule'> {
   if (rules.length === 0) return { reason: 'no-rules' }
   const near = rules.find(({ rule, peerMatches }) => peerMatches === true && !rule.action)
@@ -92,7 +96,7 @@ export interface EvaluatedConnection {
   egress: SideResult
   ingress: SideResult
   outcome: ConnectionOutcome
-  /** If the request has no port: those that the verdict is about, and sentences about the others. */
+  /** Set if the request has no port: the formatted ports that the verdict covers, and notes about the other ports. */
   ports?: { words: string; notes: string[] }
 }
 
@@ -108,7 +112,10 @@ export function evaluateConnection(
   return evaluate(asking, evaluator, cluster)
 }
 
-/** The answer is only certain if it is the same for each port on which kube-apiserver can listen. */
+/**
+ * Evaluates a connection to the Service "kubernetes" for each port that kube-apiserver may listen on. The verdict is
+ * "depends" unless all ports agree.
+ */
 function evaluateApiService(
   asking: ResolvedConnection,
   evaluator: Evaluator,
@@ -128,7 +135,10 @@ function evaluateApiService(
   return { ...best, egress, outcome: outcomeOf('depends', egress, best.ingress, cluster) }
 }
 
-/** The port is the one that policies see. */
+/**
+ * Evaluates and explains both sides. The port must already be the one that policies see, such as a Service's
+ * targetPort.
+ */
 export function evaluateResolvedConnection(
   asking: ResolvedConnection,
   evaluator: Evaluator,

@@ -25,7 +25,7 @@ import type { FailedRequirement, PeerResult } from './results.ts'
 
 type Cause = Pick<PeerResult, 'at' | 'cause'>
 
-/** What the evaluator says about a peer, and which part of the peer is the cause. */
+/** Matches a peer against an endpoint, and finds the part of the peer that causes the result. */
 export function explainPeerMatch(peer: Peer, end: Endpoint, context: PeerContext): PeerResult {
   const { ipBlock, target } = peer
   const matches = matchPeer(peer, end, context)
@@ -47,6 +47,10 @@ function targetCause(peer: Peer, peerTarget: PeerTarget, end: Endpoint, context:
   }
 }
 
+/**
+ * Determines why a peer's selectors do or do not match. A namespace mismatch takes precedence over a pod label
+ * mismatch.
+ */
 function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: PeerContext): Cause {
   const { podSelector, namespaceSelector, path } = peer
   if (!podSelector && !namespaceSelector) return { at: path, cause: { type: 'empty' } }
@@ -65,6 +69,7 @@ function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: Pe
   return { at: unmet.at, cause: { type: isElsewhere ? 'namespace-labels' : 'pod-labels', unmet } }
 }
 
+/** Determines why an ipBlock does or does not match, and points at its cidr or the `except` item. */
 function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: PeerContext): Cause {
   const { cidr, except } = parseIpBlock(block)
   const at = [...block.path, 'cidr']

@@ -9,7 +9,7 @@ import type { PortCause, PortResult } from './results.ts'
 
 export type RequestedPort = Pick<Required<Connection>, 'protocol' | 'port'>
 
-/** What the evaluator says about a port of a rule, and how it differs from the requested one. */
+/** Matches a rule's port against the requested port, and determines how they differ. */
 export function explainPortMatch(
   port: PolicyPort,
   asked: RequestedPort,

@@ -19,7 +19,10 @@ import { NODES, OWN_NODE } from '../reach/named-ends.ts'
 /** Changes what is assumed about the pods at the ends of a connection. */
 export type AdjustPod = (pod: PodEndpoint) => PodEndpoint
 
-/** The ends, and the connection with the port of the pods if the request names that of their Service, or with that of a mesh. */
+/**
+ * Resolves both ends of a request to endpoints, and translates its port to the one that policies see: a Service's
+ * targetPort, or the mesh's tunnel port.
+ */
 export function resolveEndpoints(
   connection: Required<Connection>,
   cluster: ManifestCluster,
@@ -33,12 +36,12 @@ export function resolveEndpoints(
   if (protocol === TUNNEL.protocol && isTunneled(from.end, to.end))
     return { connection: { ...connection, ...TUNNEL }, from: from.end, to: to.end }
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
-  const targetPort = to.service ? serviceTarget(to.service, to.end, { protocol, port }) : ''
+  const targetPort = to.service ? resolveTargetPort(to.service, to.end, { protocol, port }) : ''
   if (typeof targetPort === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: targetPort } }
   return { connection: { ...connection, port: targetPort }, from: from.end, to: to.end }
 }
 
-/** `isService` if the request names a Service, which no file may show. */
+/** `isService` is set if the request names a Service, and `service` only if that Service is in the files. */
 interface ResolvedEnd {
   end: Endpoint
   isService?: boolean
@@ -48,6 +51,10 @@ interface ResolvedEnd {
 export const resolveDestination = ({ to, port }: Connection, cluster: ManifestCluster): ResolvedEnd =>
   endpointOf(to, cluster, port ?? 0)
 
+/**
+ * Resolves one end of a request: an IP, Service, host, workload, pod name or label set. `port` is undefined for the
+ * source.
+ */
 function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
   if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
@@ -55,19 +62,22 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
   if ('podName' in end && end.namespace === undefined) return { end: hostEndpoint(end.podName, port === undefined) }
   const { namespace = cluster.namespace } = end
   const { podLabels } = end
-  const given = podLabels && new Map(Object.entries(podLabels))
+  const requestLabels = podLabels && new Map(Object.entries(podLabels))
   if ('workload' in end) {
     const { kind, name } = end.workload
     const workload = findNamedWorkload(cluster.workloadsIn(namespace), kind, name)
     return {
-      end: podEndpoint({ title: formatNamespacedName(namespace, name), name, namespace, workload, given }, cluster),
+      end: resolvePodEndpoint(
+        { title: formatNamespacedName(namespace, name), name, namespace, workload, requestLabels },
+        cluster,
+      ),
     }
   }
-  if ('podName' in end) return namedEnd(namespace, end.podName, given, cluster)
-  const labels = given ?? new Map<string, string>()
+  if ('podName' in end) return namedEnd(namespace, end.podName, requestLabels, cluster)
+  const labels = requestLabels ?? new Map<string, string>()
   const workload = findWorkloadByLabels(cluster.workloadsIn(namespace), labels)
   const title = formatNamespacedName(namespace, labels.size > 0 ? `(${formatLabels(labels)})` : ANY_POD)
-  const pod = podEndpoint({ title, namespace, workload, given: labels }, cluster)
+  const pod = resolvePodEndpoint({ title, namespace, workload, requestLabels: labels }, cluster)
   const { namespaceLabels } = end
   if (!namespaceLabels) return { end: pod }
   return {
@@ -82,19 +92,27 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
 
 export const KUBELET = 'kubelet'
 
-/** Only the kubelet and hosts outside the cluster have no namespace here. A kubelet only connects to the pods of its own node. */
+/**
+ * Resolves a name that has no namespace: the kubelet or an external host. A kubelet only connects to the pods of its
+ * own node.
+ */
 function hostEndpoint(name: string, isSource: boolean): Endpoint {
   if (name === KUBELET) return { ...(isSource ? OWN_NODE : NODES), title: name }
   return { type: 'address', title: name, ip: undefined, unknown: true, hostName: name }
 }
 
-/** A pod or workload with this name; a Service if there is none. */
-function namedEnd(namespace: string, name: string, given: Labels | undefined, cluster: ManifestCluster): ResolvedEnd {
+/** Resolves a name to a pod or workload. The fallbacks are a Service, kube-apiserver, and an unknown pod. */
+function namedEnd(
+  namespace: string,
+  name: string,
+  requestLabels: Labels | undefined,
+  cluster: ManifestCluster,
+): ResolvedEnd {
   const replica = cluster.replicas.find(pod => pod.name === name && pod.namespace === namespace)
   const workloadMatch = replica
     ? { workload: replica, isWholeWorkload: false }
     : findWorkloadOfPod(cluster.workloadsIn(namespace), name)
-  if (!workloadMatch && !given) {
+  if (!workloadMatch && !requestLabels) {
     const isService =
       cluster.servicesIn(namespace).some(service => service.name === name) ||
       isClusterDnsName(namespace, name) ||
@@ -104,10 +122,18 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
   }
   const title = formatNamespacedName(namespace, name)
   const podName = workloadMatch?.isWholeWorkload ? undefined : name
-  return { end: podEndpoint({ title, name, namespace, workload: workloadMatch?.workload, given, podName }, cluster) }
+  return {
+    end: resolvePodEndpoint(
+      { title, name, namespace, workload: workloadMatch?.workload, requestLabels, podName },
+      cluster,
+    ),
+  }
 }
 
-/** The pods of a Service. The Service of the API server, and others without a selector, have addresses instead. */
+/**
+ * Resolves a Service to its pods. A Service without a selector, such as the API server's, resolves to an unknown
+ * address.
+ */
 function serviceEndpoint(namespace: string, name: string, cluster: ManifestCluster): ResolvedEnd {
   const service = cluster.servicesIn(namespace).find(candidateService => candidateService.name === name)
   const title = formatNamespacedName(namespace, name)
@@ -118,14 +144,24 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
     return { end: { type: 'address', title, ip: undefined, unknown: true } }
   const isService = true
   if (!service)
-    return { end: podEndpoint({ title, name, namespace, workload: undefined, given: undefined }, cluster), isService }
+    return {
+      end: resolvePodEndpoint({ title, name, namespace, workload: undefined, requestLabels: undefined }, cluster),
+      isService,
+    }
   const selected = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
   const workloads = cluster.workloadsIn(namespace).filter(({ labels }) => selectsLabels(selected, labels))
   const [workload, ...more] = workloads
   if (workload && more.length === 0)
-    return { end: podEndpoint({ title, name, namespace, workload, given: undefined }, cluster), isService, service }
-  // No file shows the pods, or several workloads do: they have the labels that the Service selects, and others.
-  const pod = podEndpoint({ title, name, namespace, workload: undefined, given: service.selector }, cluster)
+    return {
+      end: resolvePodEndpoint({ title, name, namespace, workload, requestLabels: undefined }, cluster),
+      isService,
+      service,
+    }
+  // No workload or several workloads match, so only the labels in the Service's selector are certain.
+  const pod = resolvePodEndpoint(
+    { title, name, namespace, workload: undefined, requestLabels: service.selector },
+    cluster,
+  )
   const ports =
     workload?.ports.filter(port =>
       more.every(otherWorkload => otherWorkload.ports.some(otherPort => isSamePort(otherPort, port))),
@@ -135,7 +171,9 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
   return { end: { ...pod, ports, portsKnown, unknown: true, incomplete: service.incomplete }, isService, service }
 }
 
-/** A flow says what an address is, which the files usually do not know. */
+/**
+ * Creates an endpoint for an IP whose Cilium entity is known from a flow log. The files usually cannot tell the entity.
+ */
 function entityEndpoint(text: string, entity: Entity): Endpoint {
   const title = `${text} (${entity})`
   return { type: 'address', title, ip: parseIp(text), isNode: entity !== 'ingress', locations: [entity] }
@@ -144,8 +182,8 @@ function entityEndpoint(text: string, entity: Entity): Endpoint {
 /** The pods of a workload in the files; for a Pod, the pod itself. */
 export function endpointOfWorkload(workload: Workload, cluster: ManifestCluster): PodEndpoint {
   const { kind, namespace, name } = workload
-  const pod = podEndpoint(
-    { title: formatNamespacedName(namespace, name), name, namespace, workload, given: undefined },
+  const pod = resolvePodEndpoint(
+    { title: formatNamespacedName(namespace, name), name, namespace, workload, requestLabels: undefined },
     cluster,
   )
   return kind === 'Pod' ? { ...pod, podName: name } : pod
@@ -157,7 +195,7 @@ interface KnownPod {
   namespace: string
   workload: Workload | undefined
   /** Labels in the request, which override those in the file. */
-  given: Labels | undefined
+  requestLabels: Labels | undefined
   podName?: string | undefined
 }
 
@@ -165,12 +203,10 @@ interface KnownPod {
 const isAssumedNamespace = (namespace: string, cluster: ManifestCluster): boolean =>
   namespace !== FILES_NAMESPACE && !hasPlaceholder(namespace) && !cluster.namespaces.has(namespace)
 
-function podEndpoint(
-  { title, name, namespace, workload, given, podName }: KnownPod,
-  cluster: ManifestCluster,
-): PodEndpoint {
-  const running = workload && !given ? labelsOfRunningPods(workload, podName) : undefined
-  const written = cluster.namespaces.get(namespace)
+/** Creates the endpoint for a pod that a request names. Its ports and addresses come from its workload, if the files have it. */
+function resolvePodEndpoint(pod: KnownPod, cluster: ManifestCluster): PodEndpoint {
+  const { title, name, namespace, workload, podName } = pod
+  const { labels, openKeys, numberedLabels, unknown, incomplete } = resolvePodLabels(pod)
   return {
     type: 'pod',
     title,
@@ -178,11 +214,11 @@ function podEndpoint(
     namespace,
     namespaceLabels: cluster.namespaceLabels(namespace),
     isNamespaceUnknown: namespace === FILES_NAMESPACE,
-    isNamespaceIncomplete: written?.incomplete === true && canDifferFromText(written.object),
+    isNamespaceIncomplete: mayHaveFurtherLabels(cluster.namespaces.get(namespace)),
     isNamespaceAssumed: isAssumedNamespace(namespace, cluster),
-    labels: given ?? running?.labels ?? new Map(),
-    openKeys: running?.openKeys ?? [],
-    numberedLabels: running && workload && findNumberedLabels(workload),
+    labels,
+    openKeys: openKeys ?? [],
+    numberedLabels,
     ports: workload?.ports ?? [],
     portsKnown: workload !== undefined,
     podIPs: workload?.podIPs ?? [],
@@ -191,16 +227,30 @@ function podEndpoint(
     hostNetwork: workload?.hostNetwork ?? false,
     podName,
     workload,
-    unknown: workload === undefined && given === undefined,
-    incomplete:
-      given === undefined && workload !== undefined && workload.incomplete && canDifferFromText(workload.object),
+    unknown,
+    incomplete,
   }
 }
 
+type PodLabels = Pick<PodEndpoint, 'labels' | 'openKeys' | 'numberedLabels' | 'unknown' | 'incomplete'>
+
+/** Takes a pod's labels from the request, or else from its workload. Without either, the labels are unknown. */
+function resolvePodLabels({ requestLabels, workload, podName }: KnownPod): PodLabels {
+  if (requestLabels) return { labels: requestLabels, unknown: false, incomplete: false }
+  if (!workload) return { labels: new Map(), unknown: true, incomplete: false }
+  const { labels, openKeys } = labelsOfRunningPods(workload, podName)
+  const numberedLabels = findNumberedLabels(workload)
+  return { labels, openKeys, numberedLabels, unknown: false, incomplete: mayHaveFurtherLabels(workload) }
+}
+
+/** Checks whether a part of a workload or Namespace could not be read, so that a template may add labels. */
+const mayHaveFurtherLabels = (manifest: Pick<Workload, 'incomplete' | 'object'> | undefined): boolean =>
+  manifest?.incomplete === true && canDifferFromText(manifest.object)
+
 /**
- * The address of a pod in the files means that pod, unless it uses hostNetwork and so has its node's address. The address
- * of a Service means its pods; an external one only on the Service's ports, because nodes and other Services can share it.
- * Port 0 is any port.
+ * Resolves an IP. A known pod's IP resolves to that pod, unless it uses hostNetwork and so shares its node's IP. A
+ * Service's IP resolves to its pods; an external IP only does so on the Service's ports, because nodes and other
+ * Services can share it. Port 0 means any port.
  */
 function addressEndpoint(text: string, cluster: ManifestCluster, port: number | undefined): ResolvedEnd {
   const ip = parseIp(text)
@@ -211,7 +261,10 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
     const { namespace, name } = pod
     const title = `${text} (${formatNamespacedName(namespace, name)})`
     return {
-      end: { ...podEndpoint({ title, name, namespace, workload: pod, given: undefined }, cluster), podName: name },
+      end: {
+        ...resolvePodEndpoint({ title, name, namespace, workload: pod, requestLabels: undefined }, cluster),
+        podName: name,
+      },
     }
   }
   const service =
@@ -238,8 +291,11 @@ export const formatLabels = (labels: Labels): string =>
 const isSamePort = (a: ContainerPort, b: ContainerPort): boolean =>
   a.name === b.name && a.port === b.port && a.protocol === b.protocol
 
-/** The port of the pods for a port of their Service, or what is known of it. Other ports are those of the pods. */
-function serviceTarget(
+/**
+ * Resolves a Service port to its targetPort: a number, an unresolved name, or "" if unknown. A port that the Service
+ * lacks is taken as a pod port.
+ */
+function resolveTargetPort(
   { ports, incomplete }: Service,
   pods: PodEndpoint,
   { protocol, port }: Pick<Required<Connection>, 'protocol' | 'port'>,

@@ -59,7 +59,7 @@ export interface FailedRequirement {
   isDropped?: boolean
   /** The labels meet all other conditions. */
   single: boolean
-  /** …and there are others. */
+  /** Like `single`, and the selector has more than one condition. */
   only: boolean
 }
 
@@ -80,7 +80,7 @@ export type PortCause =
   | { type: 'number'; missedBy?: number }
   /** The destination has a port with that name, but another number. */
   | { type: 'other-number'; numbers: number[] }
-  /** …but another protocol. */
+  /** The destination has a port with that name, but another protocol. */
   | { type: 'other-protocol'; protocols: string[] }
   | { type: 'no-such-name'; known: string[] }
   | { type: 'names-unknown' }
@@ -115,30 +115,30 @@ export interface PlacedRule {
 /** Only a side that decides has near misses and notes in the text. */
 export type ShownSide = SideResult & { isDeciding: boolean }
 
-/** What the policies of one end say about the connection. */
+/** The verdict of one end's policies on the connection, with the details that explain it. */
 export interface SideResult {
   side: TrafficSide
   selectedEnd: Endpoint
   otherEnd: Endpoint
   port: Port
-  /** The cluster in which it is asked. */
+  /** The cluster in which the query is evaluated. */
   context: ClusterContext
   verdict: Verdict
   /** 'unmatched': policies select the pod, but none isolates it, and no rule decides. */
   why: SideDecision['why'] | 'other-engine' | 'unmatched'
-  /** If it depends: what has to be true for `likely`. */
+  /** For the verdict "depends": the conditions under which `likely` holds. */
   conditions: readonly Condition[]
   likely: 'allowed' | 'denied'
-  /** The policy for which they have to be true. */
+  /** The policy that `conditions` come from. */
   by?: PolicyResult
-  /** The rule that decides or may decide, if it denies or is that of an administrator. */
+  /** The rule that decides or may decide, if it is a deny rule or belongs to an admin policy. */
   ruling?: PlacedRule | undefined
   /** The rules that skip the rest of their tier. */
   passes: PlacedRule[]
   /** Policies that select the pod for this direction, or may select it, in the order in which they decide. */
   policies: PolicyResult[]
-  /** Other policies for this direction that can be about its namespace. */
+  /** The policies for this direction that apply to the pod's namespace, but do not select the pod. */
   others(): IndexedPolicy[]
-  /** Those that would select the pod if Cilium did not reject them. */
+  /** The policies that would select the pod if Cilium did not reject them. */
   rejected: IndexedPolicy[]
 }

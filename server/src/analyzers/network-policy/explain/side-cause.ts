@@ -1,4 +1,4 @@
-/** Which part of the policies causes the evaluator's result for one side and one port. */
+/** Finds the rule, policy or special case that causes the verdict for one side and one port. */
 import { allHold, anyHolds, type Condition, hasConditions, holdsAsWritten } from '../../truth.ts'
 import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.ts'
 import { type Port, reasonsAtPort } from '../evaluate/port-set.ts'
@@ -19,7 +19,7 @@ export function findSideCause(decision: SideDecision, port: Port, policies: read
   const { why, byPolicies, engine, gaps } = decision
   if (engine) return { why: 'other-engine', conditions: gaps, likely: 'allowed' }
   const verdict = verdictAtPort(byPolicies, port)
-  // An exception from isolation does not apply to what a rule has decided before.
+  // The exemptions for the pod's node and hostNetwork are not the cause if a rule already decides the port.
   const isDecided =
     why === 'node-local'
       ? verdictAtPort(decision, port) === verdict
@@ -29,7 +29,10 @@ export function findSideCause(decision: SideDecision, port: Port, policies: read
   return { ...byRules, ...(verdict === 'denied' && { conditions: gaps }) }
 }
 
-/** The rule that denies or is an administrator's. If the result is open, the first of these that may not apply. */
+/**
+ * Finds the deciding deny rule or admin rule. For the verdict "depends", it returns such a rule that matches
+ * conditionally, preferably one that matches as written.
+ */
 function findRuling(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause | undefined {
   const { mayAllow, mayDeny } = decision.byPolicies
   const [allowing = [], denying = []] = [mayAllow, mayDeny].map(ports => reasonsAtPort(ports, port).filter(isRuling))
@@ -47,7 +50,8 @@ function findRuling(decision: SideDecision, port: Port, policies: readonly Polic
     }
   }
   const likely = verdict === 'allowed' ? verdict : 'denied'
-  // These are the reasons in each location of the other end, where a rule for one location certainly matches.
+  // Unlike `byPolicies`, `decision` has the reasons per location of the peer, in which a rule for that location matches
+  // unconditionally.
   const reasons = reasonsAtPort(verdict === 'allowed' ? decision.mayAllow : decision.mayDeny, port)
   const reason = reasons.find(
     candidateReason =>
@@ -67,7 +71,10 @@ function findAdditive(decision: SideDecision, port: Port, allPolicies: readonly 
   return { why: hasSay ? 'policies' : 'unmatched', conditions: [], likely: verdict }
 }
 
-/** Policies are additive, so the conditions of a rule that may allow the port are enough, unless the files as written deny it. */
+/**
+ * Chooses the likely verdict and its conditions for an uncertain port. Policies are additive, so the conditions of one
+ * allowing rule suffice, unless the files as written deny the port.
+ */
 function findConditions(
   { byPolicies }: SideDecision,
   port: Port,

@@ -30,7 +30,7 @@ export interface ResolvedConnection {
   to: Endpoint
 }
 
-/** The requested port of the evaluator's decision, with the result of each part of the policies. */
+/** Expands the evaluator's decision for the requested port into a result for each policy, rule, peer and port. */
 export function explainSideDecision(
   side: TrafficSide,
   decision: SideDecision,
@@ -70,7 +70,10 @@ export function explainSideDecision(
   }
 }
 
-/** `reasons` are those of the requested port. A rule after one that certainly matches is not among them. */
+/**
+ * Builds a policy's result, and marks the policy and its rules as reached or not. `reasons` are for the requested port,
+ * and omit the rules that a certain earlier match shadows.
+ */
 function describePolicy(
   selected: SelectedPolicy,
   rules: readonly Omit<NetworkPolicyRuleResult, 'isReached'>[],

@@ -23,8 +23,9 @@ export interface SuggestedConnection {
 }
 
 /**
- * The connections that a request can mean: an end without a namespace can be in several. If both have none, they are in
- * the same one, if possible. A name that no file has can also be in a namespace that no file names, which comes last.
+ * Lists the connections that a request can mean, one for each candidate namespace of an end that names none. Two such
+ * ends are placed in the same namespace if possible. An unknown name can also be in a namespace that no file names;
+ * that candidate comes last.
  */
 export function suggestConnections(
   connection: Connection,
@@ -38,9 +39,9 @@ export function suggestConnections(
   const areFilesPlaced = cluster.namespace === FILES_NAMESPACE && !hasObjects(FILES_NAMESPACE, cluster, ofPolicies)
   const known = ends.map(
     end =>
-      homesBySource(end, connection.from, cluster) ??
-      knownHomes(end, cluster) ??
-      (areFilesPlaced ? homesByLabels(end, cluster, places) : undefined),
+      findNamespacesBySource(end, connection.from, cluster) ??
+      findKnownNamespaces(end, cluster) ??
+      (areFilesPlaced ? findNamespacesByLabels(end, cluster, places) : undefined),
   )
   const anywhere = areFilesPlaced ? [...known.flatMap(homes => homes ?? []), ...ofPolicies, FILES_NAMESPACE] : []
   const homes = known.map(
@@ -101,7 +102,7 @@ function asService(end: End, cluster: ManifestCluster, ofPolicies: readonly stri
 
 /** A name that is not a workload or Service, but a namespace, means its only workload, or else any pod in it. */
 function asNamespace(end: End, cluster: ManifestCluster, places: PolicyPlaces): End {
-  if (!('podName' in end) || end.podLabels || knownHomes(end, cluster) !== undefined) return end
+  if (!('podName' in end) || end.podLabels || findKnownNamespaces(end, cluster) !== undefined) return end
   const namespace = end.podName
   const isNamespace =
     cluster.namespaces.has(namespace) ||
@@ -114,7 +115,11 @@ function asNamespace(end: End, cluster: ManifestCluster, places: PolicyPlaces): 
 }
 
 /** The namespaces of the workloads with an end's labels, or else of the policies that ask for them; undefined if there are none. */
-function homesByLabels(end: End, cluster: ManifestCluster, places: PolicyPlaces): readonly string[] | undefined {
+function findNamespacesByLabels(
+  end: End,
+  cluster: ManifestCluster,
+  places: PolicyPlaces,
+): readonly string[] | undefined {
   if (!('podLabels' in end) || !end.podLabels) return undefined
   const pairs = Object.entries(end.podLabels)
   const workloads = cluster.workloads.filter(({ labels }) => pairs.every(([key, value]) => labels.get(key) === value))
@@ -140,15 +145,18 @@ const COMPONENT_HOMES = new Map<string | undefined, readonly string[]>([
   [KUBELET, []],
 ])
 
-/** The namespaces in which DNS looks up a Service that is named without one; undefined if the source does not tell. */
-function homesBySource(end: End, source: End, cluster: ManifestCluster): readonly string[] | undefined {
+/**
+ * Returns the source's namespaces for a Service that is named without one, as DNS would resolve it. Returns undefined
+ * if they are unknown.
+ */
+function findNamespacesBySource(end: End, source: End, cluster: ManifestCluster): readonly string[] | undefined {
   if (!('service' in end) || end.namespace !== undefined) return undefined
-  const sourceHomes = knownHomes(source, cluster)
+  const sourceHomes = findKnownNamespaces(source, cluster)
   return sourceHomes?.length ? sourceHomes : undefined
 }
 
 /** The namespaces that an end can be in; none for addresses, undefined if no file has the name. */
-function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | undefined {
+function findKnownNamespaces(end: End, cluster: ManifestCluster): readonly string[] | undefined {
   if ('ip' in end || isHost(end, cluster)) return []
   if (end.namespace !== undefined) return [end.namespace]
   const name = nameOf(end)

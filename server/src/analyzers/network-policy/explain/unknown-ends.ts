@@ -12,7 +12,10 @@ import type { ResolvedConnection } from './side-result.ts'
 
 export type UnknownEnd = UnknownName & { side: 'from' | 'to' }
 
-/** The ends that the request names and that no file has. `asked` is the connection before it got namespaces. */
+/**
+ * Finds the ends that the request names but that are in no file. `asked` is the request before its namespaces were
+ * resolved.
+ */
 export function findUnknownEnds(
   asked: Connection,
   resolved: Pick<ResolvedConnection, 'from' | 'to'>,
@@ -26,7 +29,7 @@ export function findUnknownEnds(
     .map(unknownName => ({ ...unknownName, isStored: cluster.isStored }))
 }
 
-/** The connection with the ends that are suggested. */
+/** Replaces each unknown end with its suggested correction, if it has one. */
 export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEnd[]): Connection {
   const endAt = (side: UnknownEnd['side']): End => {
     const meant = unknown.find(end => end.side === side)?.meant
@@ -36,8 +39,12 @@ export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEn
   return { ...asked, from: endAt('from'), to: endAt('to') }
 }
 
+/**
+ * Reports an end whose name is in no file, with a suggested name or kind. Empty if an unread source or a template may
+ * define the name.
+ */
 function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): UnknownName[] {
-  // Labels tell all that policies look at.
+  // An end with labels needs no workload, because policies only match labels.
   if ('ip' in end || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
   const written = 'service' in end ? end.service : 'workload' in end ? end.workload.name : end.podName
   const isService = 'service' in end || (end.namespace === undefined && written.includes('.'))

@@ -28,10 +28,13 @@ export interface CallerContext {
 export function admitsCaller(rule: NetworkPolicyRule, context: CallerContext): boolean {
   if (rule.incomplete) return true
   if (!opensTo(rule, context)) return false
-  return rule.peers.length === 0 || rule.peers.some(peer => mayMeanCaller(peer, context))
+  return rule.peers.length === 0 || rule.peers.some(peer => mayMatchCaller(peer, context))
 }
 
-/** Other rules report the port of a Service, and names that no container has. */
+/**
+ * Checks whether a rule opens the called port. The Service's port and unknown port names also count, because other lint
+ * rules report those mistakes.
+ */
 function opensTo(rule: NetworkPolicyRule, { pod, port: { protocol, number }, servicePort }: CallerContext): boolean {
   const isUnknownName = (port: PolicyPort['port']) =>
     typeof port === 'string' && !pod.ports.some(({ name }) => name === port)
@@ -42,22 +45,41 @@ function opensTo(rule: NetworkPolicyRule, { pod, port: { protocol, number }, ser
   )
 }
 
-function mayMeanCaller(peer: Peer, context: CallerContext): boolean {
-  const { caller, pod, isInside } = context
-  const { ipBlock, namespaceSelector, podSelector, incomplete } = peer
-  if (incomplete || ipBlock || peer.target) return true
-  if (namespaceSelector && selectsOpenShiftNodes(namespaceSelector)) return true
-  if (caller === 'outside') return false
-  if (caller === 'apiServer') return mayMeanApiServer(peer, context)
-  if (isInside || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace))) return true
-  // Any pod can be a controller or Prometheus.
-  return podSelector !== undefined && !selectsAll(podSelector)
+/**
+ * Checks whether a peer of an ingress rule could match a caller that is not in the files: an external client,
+ * kube-apiserver, an ingress controller or Prometheus. When in doubt it returns true, which suppresses the warning.
+ */
+function mayMatchCaller(peer: Peer, context: CallerContext): boolean {
+  if (peer.incomplete || mayMatchNonPods(peer)) return true
+  if (context.caller === 'outside') return false
+  if (context.caller === 'apiServer') return mayMatchApiServer(peer, context)
+  return mayMatchControllerPod(peer, context)
 }
 
-/** kube-apiserver connects from a node, unless its traffic goes through the agents of Konnectivity, usually in kube-system. */
-function mayMeanApiServer({ namespaceSelector, podSelector }: Peer, { pod, isInside, lookup }: CallerContext): boolean {
+/** Checks whether a peer matches addresses or nodes. The address of a caller is unknown, so any such peer may match it. */
+function mayMatchNonPods(peer: Peer): boolean {
+  if (peer.ipBlock || peer.target) return true
+  return peer.namespaceSelector !== undefined && selectsOpenShiftNodes(peer.namespaceSelector)
+}
+
+/** An ingress controller or Prometheus usually runs in another namespace, but any pod with specific labels can be one. */
+function mayMatchControllerPod({ namespaceSelector, podSelector }: Peer, { pod, isInside }: CallerContext): boolean {
+  const selectsOtherNamespaces =
+    namespaceSelector !== undefined && !selectsOnlyNamespace(namespaceSelector, pod.namespace)
+  const selectsSpecificPods = podSelector !== undefined && !selectsAll(podSelector)
+  return isInside || selectsOtherNamespaces || selectsSpecificPods
+}
+
+/**
+ * Guesses whether a selector peer can match kube-apiserver. It connects from a node, unless Konnectivity agents,
+ * usually in kube-system, relay its traffic.
+ */
+function mayMatchApiServer(
+  { namespaceSelector, podSelector }: Peer,
+  { pod, isInside, lookup }: CallerContext,
+): boolean {
   if ([...(podSelector?.matchLabels.values() ?? [])].includes('konnectivity-agent')) return true
-  if (pod.namespace === 'kube-system' || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace)))
+  if (pod.namespace === 'kube-system' || (namespaceSelector && !selectsOnlyNamespace(namespaceSelector, pod.namespace)))
     return isInside
   // Some control planes run in pods, which are then not among the workloads.
   return (
@@ -65,12 +87,13 @@ function mayMeanApiServer({ namespaceSelector, podSelector }: Peer, { pod, isIns
   )
 }
 
-const isOnly = ({ matchLabels }: LabelSelector, namespace: string): boolean =>
+const selectsOnlyNamespace = ({ matchLabels }: LabelSelector, namespace: string): boolean =>
   matchLabels.get(NAMESPACE_NAME_LABEL) === namespace
 
 /** OpenShift defines labels with which a namespaceSelector matches traffic that comes through the nodes. */
 const selectsOpenShiftNodes = (selector: LabelSelector): boolean =>
-  isOnly(selector, 'openshift-host-network') || OPENSHIFT_LABELS.some(key => selector.matchLabels.has(key))
+  selectsOnlyNamespace(selector, 'openshift-host-network') ||
+  OPENSHIFT_LABELS.some(key => selector.matchLabels.has(key))
 
 const OPENSHIFT_LABELS = [
   'network.openshift.io/policy-group',

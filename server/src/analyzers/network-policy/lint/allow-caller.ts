@@ -17,7 +17,10 @@ export const missingIngressPlace = (context: PolicyContext): Place =>
 export const formatBlockedPorts = ({ ports }: BlockedRoute): string =>
   listAnd(ports.map(({ protocol, number }) => `${protocol} ${number}`))
 
-/** Not preferred: the author of the policy decides what it allows. */
+/**
+ * Returns a fix that opens the blocked ports: to the namespace of Prometheus if that is the caller and is known, and
+ * otherwise to every source. The fix is not preferred, because the author decides what a policy allows.
+ */
 export function allowCallerFixes(
   { route: { caller }, ports: blocked, pod }: BlockedRoute,
   context: PolicyContext,

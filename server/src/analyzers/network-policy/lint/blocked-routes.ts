@@ -37,15 +37,22 @@ export type BlockedRoutes = (
 export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRoutes {
   const foundIn = memoizeByObject((areTogether: AreTogether) =>
     memoize((namespace: string) =>
-      groupBy(blockedIn(namespace, clusterContext, areTogether), ({ by }) => by.object.outer),
+      groupBy(findBlockedRoutesIn(namespace, clusterContext, areTogether), ({ by }) => by.object.outer),
     ),
   )
   return ({ object, areTogether }, namespace) =>
     (foundIn(areTogether)(namespace).get(object.outer) ?? []).filter(({ by }) => isSameObject(by.object, object))
 }
 
-/** Routes that need the same rule in the same policy are one finding. */
-function blockedIn(namespace: string, clusterContext: ClusterContext, areTogether: AreTogether): BlockedRoute[] {
+/**
+ * Finds the routes into a namespace whose callers no ingress rule admits. Routes that need the same rule in the same
+ * policy are deduplicated.
+ */
+function findBlockedRoutesIn(
+  namespace: string,
+  clusterContext: ClusterContext,
+  areTogether: AreTogether,
+): BlockedRoute[] {
   const policiesOf = memoize((pod: Workload) => policiesIsolatingWorkload(pod, 'Ingress', clusterContext) ?? [])
   const otherRulesOf = memoize((pod: Workload) =>
     listAcceptingRules(

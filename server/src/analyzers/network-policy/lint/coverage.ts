@@ -31,11 +31,14 @@ const usesPolicies = (deployed: DeployedObjects): boolean =>
 
 export interface NamespaceWithoutPolicies {
   coverage: NamespaceCoverage
-  /** The workload at which it is reported: a server, or else the first one with a port. */
+  /** The workload that gets the finding: preferably one with a sensitive port, then one with any port. */
   leading: Workload
 }
 
-/** undefined if the namespace has policies or may get some, or if the project uses none at all. */
+/**
+ * Returns the unprotected workloads of a namespace without policies. Returns undefined if the namespace has or may get
+ * policies, or if the project uses none at all.
+ */
 export function findUnprotectedNamespace(
   name: string,
   deployed: DeployedObjects,
@@ -56,6 +59,7 @@ export function findUnprotectedNamespace(
 const firstBy = <T>(items: readonly T[], rank: (item: T) => string): T | undefined =>
   items.reduce<T | undefined>((first, item) => (first && rank(first) <= rank(item) ? first : item), undefined)
 
+/** Lists the unprotected workloads of a namespace by direction. Skips Helm hooks, exempt workloads and duplicates. */
 export function namespaceCoverage(
   namespace: string,
   clusterContext: ClusterContext,

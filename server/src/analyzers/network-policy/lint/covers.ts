@@ -17,7 +17,10 @@ import { indexBySelector } from '../selector-index.ts'
 export const coversRule = (wide: NetworkPolicyRule, narrow: NetworkPolicyRule, namespace: string): boolean =>
   coversPeers(wide.peers, narrow.peers, namespace) && coversPorts(wide.ports, narrow.ports)
 
-/** An empty list matches every peer. Long lists are indexed, instead of comparing each pair of peers. */
+/**
+ * Checks whether the peers in `wide` match everything that `narrow` matches. An empty list matches every peer. `wide`
+ * is indexed, to avoid comparing each pair.
+ */
 export function coversPeers(wide: readonly Peer[], narrow: readonly Peer[], namespace: string): boolean {
   if (wide.length === 0) return true
   const [first] = narrow
@@ -79,7 +82,7 @@ export function coversSelector(wide: LabelSelector, narrow: LabelSelector): bool
 const signature = ({ key, operator, values }: LabelSelector['matchExpressions'][number]): string =>
   JSON.stringify([key, operator, [...values].sort()])
 
-/** Each rule is compared with every other one, so 700 rules would take many seconds without this. */
+/** Caches a block's parsed ranges. Rules are compared pairwise, so 700 rules would otherwise take many seconds. */
 const rangesOf = memoizeByObject(({ cidr, except }: IPBlock) => {
   const exceptions = except.map(text => parseCidr(text))
   return {

@@ -14,9 +14,13 @@ export interface Host {
 }
 
 /** The fixes that add a default deny for the namespace of an object to its file. */
-export function defaultDenyFixes(host: Host, gaps: readonly Direction[], lookup: PodLookup): FixPlan[] {
+export function defaultDenyFixes(
+  host: Host,
+  unprotectedDirections: readonly Direction[],
+  lookup: PodLookup,
+): FixPlan[] {
   const { namespace } = host
-  // It needs a new name, because it would replace a policy with the same one.
+  // Pick an unused name, because the new policy would overwrite a policy with the same name.
   const taken = new Set(lookup.policiesIn(namespace).map(indexed => indexed.policy.metadata.name))
   let name = 'default-deny'
   for (let i = 2; taken.has(name); i++) name = `default-deny-${i}`
@@ -30,6 +34,6 @@ export function defaultDenyFixes(host: Host, gaps: readonly Direction[], lookup:
   })
   return [
     fix('that allows DNS', { policyTypes: [...DIRECTIONS], egress: [buildDnsRuleNextTo(host.object)] }),
-    ...(gaps.includes('Egress') ? [] : [fix('for ingress', { policyTypes: ['Ingress'] })]),
+    ...(unprotectedDirections.includes('Egress') ? [] : [fix('for ingress', { policyTypes: ['Ingress'] })]),
   ]
 }

@@ -6,6 +6,6 @@ import { selectedPods } from '../selected-pods.ts'
 
 /** Whether every pod that the policy selects can reach the cluster DNS, or may through another engine. */
 export const canReachDns = (context: PolicyContext, protocol: DnsProtocol): boolean =>
-  // If the policy has a rule for DNS itself, only a Deny rule can take that away, and that is a problem of its own.
+  // Only a Deny rule can override the policy's own DNS rule, and that is reported separately.
   (isolatesDirection(context.policy, 'Egress') && context.policy.egress.some(rule => isRuleForDns(rule, protocol))) ||
   selectedPods(context).every(pod => mayReachDns(pod, protocol, context) || isDecidedElsewhere(pod, 'Egress', context))

@@ -11,7 +11,7 @@ ${spec.replace(/^(?=.)/gm, '  ')}
 `
 
 /** The workload that the examples of several rules are about. */
-export const WEB_TARGET = `apiVersion: apps/v1
+export const WEB_DEPLOYMENT = `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: web

@@ -18,7 +18,10 @@ interface Exclusion {
   isAllowedBy(alternative: AlternativePeer): boolean
 }
 
-/** The exclusions of a selector are undone by a peer that covers it without them. */
+/**
+ * Lists a peer's exclusions (`except`, NotIn, DoesNotExist), each with a test for whether another peer allows the
+ * excluded traffic anyway. For a selector, the other peer must cover this peer without its exclusions.
+ */
 export function listPeerExclusions(peer: Peer, { policy }: PolicyContext): Exclusion[] {
   const { ipBlock } = peer
   if (ipBlock) {
@@ -51,7 +54,7 @@ export function listPeerExclusions(peer: Peer, { policy }: PolicyContext): Exclu
   })
 }
 
-/** Only if the other rule allows a wider range than the exception. */
+/** Returns a fix that adds the ranges to the other peer's `except`, if its cidr is wider than each range. */
 export function extendExceptFixes({ rule, peer }: AlternativePeer, ranges: readonly Cidr[]): FixPlan[] {
   const block = peer?.ipBlock
   const outer = block && parseCidr(block.cidr)
@@ -70,6 +73,9 @@ interface AlternativePeer {
   policy: IndexedPolicy | undefined
 }
 
+/**
+ * Lists the peers that could undo an exclusion: from this policy, and from other policies that select all of its pods.
+ */
 export function listAlternativePeers(direction: Direction, context: PolicyContext): AlternativePeer[] {
   const { policy, lookup } = context
   const others = lookup

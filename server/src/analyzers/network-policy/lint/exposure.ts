@@ -63,7 +63,10 @@ function audienceOf({ peers }: NetworkPolicyRule, isOpenToInternet: boolean, isO
   return { peer, audience: !isOpenToCluster ? 'internet' : isOpenToInternet ? 'everyone' : 'cluster' } as const
 }
 
-/** If a second dash or an undone exclusion is the cause, other rules report that. */
+/**
+ * Checks whether a rule admits the internet or every pod. Ignores rules where the cause is an extra dash (OR instead of
+ * AND) or an undone exclusion, which other lint rules report.
+ */
 function isWide(rule: NetworkPolicyRule, context: PolicyContext): boolean {
   const { peers } = rule
   if (peers.length === 0 || peers.some(isInternet)) return true

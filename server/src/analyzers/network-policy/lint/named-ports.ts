@@ -22,7 +22,7 @@ export const listNamedPorts = (context: PolicyInCluster): NamedPort[] =>
   allPolicyRules(context.policy).flatMap(rule => listNamedPortsOfRule(rule, context))
 
 export function listNamedPortsOfRule(rule: NetworkPolicyRule, context: PolicyInCluster): NamedPort[] {
-  // A program completes a policy without a name, usually also its selector and the pods' ports.
+  // A policy without a name is a stub that a program completes, usually including its selector and the pods' ports.
   if (context.policy.metadata.name === '') return []
   const named = rule.ports.flatMap(port =>
     typeof port.port === 'string' && isPortName(port.port) ? [{ port, name: port.port }] : [],

@@ -19,10 +19,10 @@ export const findOrPairs = ({ peers, incomplete }: NetworkPolicyRule): OrPair[] 
 
 export const findFirstOrPair = (rule: NetworkPolicyRule): OrPair | undefined => findOrPairs(rule)[0]
 
-function pairOfTwo(previousPeer: Peer | undefined, two: Peer): OrPair | undefined {
+function pairOfTwo(previousPeer: Peer | undefined, nextPeer: Peer): OrPair | undefined {
   if (!previousPeer) return undefined
-  if (isNamespaces(previousPeer) && isPods(two)) return { namespaces: previousPeer, pods: two }
-  return isPods(previousPeer) && isNamespaces(two) ? { namespaces: two, pods: previousPeer } : undefined
+  if (isNamespaces(previousPeer) && isPods(nextPeer)) return { namespaces: previousPeer, pods: nextPeer }
+  return isPods(previousPeer) && isNamespaces(nextPeer) ? { namespaces: nextPeer, pods: previousPeer } : undefined
 }
 
 export function joinOrPairFix({ namespaces, pods }: OrPair): FixPlan {
@@ -40,8 +40,8 @@ const isPods = ({ namespaceSelector, podSelector, ipBlock }: Peer): boolean =>
   podSelector !== undefined && !selectsAll(podSelector) && !namespaceSelector && !ipBlock
 
 /**
- * The evidence that one item was meant: all namespaces are selected, or the pods exist only elsewhere.
- * undefined: there is no evidence.
+ * Finds evidence that two peers (OR) were intended as one (AND): "all" if every namespace is selected, or "elsewhere"
+ * if the pods only exist outside the policy's namespace.
  */
 export function findOrPairEvidence(
   { namespaces, pods }: OrPair,

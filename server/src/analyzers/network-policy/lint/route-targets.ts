@@ -17,9 +17,12 @@ export interface RouteTarget {
   servicePort?: number
 }
 
-/** Empty if a template may add pods. */
+/**
+ * Resolves the routes into a namespace to the pods and ports that they call. Empty if a template or an unread source
+ * may add pods.
+ */
 export function listRouteTargets(namespace: string, { cluster, lookup }: ClusterContext): RouteTarget[] {
-  const sentTo = (name: string) => cluster.memo(sentByNamespace).get(name) ?? []
+  const sentTo = (name: string) => cluster.memo(groupBackendsByNamespace).get(name) ?? []
   const sent = [...sentTo(namespace), ...sentTo(ANY_NAMESPACE)]
   if (sent.length === 0 || lookup.hasIncomplete(namespace)) return []
   const services = cluster
@@ -56,8 +59,12 @@ export function listRouteTargets(namespace: string, { cluster, lookup }: Cluster
   })
 }
 
-/** Routes without a Gateway receive no requests. Some controllers need a NodePort, which is then not meant for other clients. */
-function sentByNamespace({ routes, services }: ManifestCluster) {
+/**
+ * Groups the backends of all routes and exposed Services by namespace. Skips routes without a Gateway, which receive no
+ * requests. A NodePort Service that a controller routes to does not count as exposed, because some controllers require
+ * that type.
+ */
+function groupBackendsByNamespace({ routes, services }: ManifestCluster) {
   const routed = new Set(
     routes
       .flatMap(route => (route.caller === 'controller' ? route.backends : []))

@@ -1,4 +1,4 @@
-/** Made-up ends, with which rules ask the evaluator about the policies of other kinds. */
+/** Synthetic endpoints with which lint rules query the evaluator about admin and Cilium policies. */
 import { memoizeByObject } from '../../../base/memoize.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
@@ -25,7 +25,10 @@ export const UNMATCHED_PEERS = {
 
 export type PodSelectors = Partial<Pick<Peer, 'podSelector' | 'namespaceSelector'>>
 
-/** It may have any further label, so what is certain for it is true for all pods that the selectors can match. */
+/**
+ * Creates a pod with the selectors' matchLabels, whose other labels are unknown. A verdict that is certain for this pod
+ * holds for every pod that the selectors match.
+ */
 export function createOpenSamplePod(
   { podSelector, namespaceSelector }: PodSelectors,
   cluster: ManifestCluster,
@@ -46,7 +49,10 @@ export function createOpenSamplePod(
   return { ...pod, unknown: true, portsKnown: false, isNamespaceUnknown } satisfies PodEndpoint
 }
 
-/** The addresses at which a block starts or stops to match. Between those of all blocks, no answer changes. */
+/**
+ * Returns the boundary addresses of a block and its exceptions. Verdicts can only change at such boundaries, so these
+ * suffice as samples.
+ */
 export const boundsOfIpBlock = memoizeByObject((block: IPBlock): IpAddress[] => {
   const { cidr, except } = parseIpBlock(block)
   return [cidr, ...except].flatMap(range =>

@@ -39,6 +39,9 @@ export const formatLabelsPhrase = (labels: readonly Label[]): string =>
         unquoted,
       )
 
-/** The changes are those of the kustomization. */
+/**
+ * Returns the fix that stops kustomize from adding labels to selectors. Its changes apply to the kustomization, not the
+ * policy.
+ */
 export const spareSelectorsFixes = ({ source }: AddedLabels): FixPlan[] =>
   source ? [{ title: 'Do not add the labels to selectors', changes: source.sparingSelectors }] : []

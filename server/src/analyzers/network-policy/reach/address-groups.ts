@@ -9,9 +9,9 @@ import { listNamedAddressEnds } from './named-ends.ts'
 export interface AddressGroup {
   /** Sorted, IPv4 before IPv6. Empty if the files only have a name for them, which is the title of `example`. */
   ranges: IpRange[]
-  /** Whether there is such a rule. */
+  /** Whether any rule matches the addresses. */
   isMatched: boolean
-  /** All of them have the same result as this one. */
+  /** A representative address: the whole group has the same verdict. */
   example: AddressEndpoint
 }
 
@@ -22,32 +22,55 @@ const EVERY_ADDRESS: readonly IpRange[] = [
   { family: 6, first: 0n, last: (1n << 128n) - 1n },
 ]
 
-/** All addresses, grouped by the rules that match them. The last group has those that no rule matches. */
+/** Represents all addresses if there are too many groups. Its verdict is "depends", unless it is the same for every address. */
+const UNGROUPED_ADDRESSES: AddressGroup = {
+  ranges: [...EVERY_ADDRESS],
+  isMatched: true,
+  example: { type: 'address', title: 'other hosts (too many ranges to list)', ip: undefined, unknown: true },
+}
+
+/**
+ * Groups all addresses by the rules that match them. The last group has the addresses that no rule matches. If the
+ * groups match more than `maxMatches` rules in total, all addresses form one group.
+ */
 export function groupAddressesByRules(
   policies: readonly SelectedPolicy[],
   side: TrafficSide,
   more: readonly AddressEndpoint[] = [],
+  maxMatches = Number.POSITIVE_INFINITY,
 ): AddressGroup[] {
   const matchableRules = policies
     .flatMap(({ indexed }) => rulesForDirection(indexed.policy, directionOfSide(side)))
     .filter(({ noMatch }) => noMatch === undefined)
-  const nodes = matchableRules.flatMap(({ peers }) => peers.flatMap(nodesIn))
-  const parts = [...matchableRules.map(rangesIn), nodes].map((ranges, rule) => ({ rule, ranges }))
-  const groups = new Map<string, AddressGroup>()
-  for (const family of FAMILIES) {
-    for (const { rules, ...range } of swept(family, parts)) {
-      const group = groups.get(rules.join())
-      const isNode = rules.includes(matchableRules.length)
-      if (group) appendRange(group.ranges, range)
-      else groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0, example: exampleOf(range, isNode) })
-    }
-  }
   const named = Array.from(new Set([...listNamedAddressEnds(matchableRules), ...more]), example => ({
     ranges: [],
     isMatched: true,
     example,
   }))
-  return [...named, ...groups.values()].sort((a, b) => Number(b.isMatched) - Number(a.isMatched))
+  const groups = [...named, ...groupRanges(matchableRules, maxMatches)]
+  return groups.sort((a, b) => Number(b.isMatched) - Number(a.isMatched))
+}
+
+function groupRanges(policyRules: readonly NetworkPolicyRule[], maxMatches: number): AddressGroup[] {
+  // The addresses of nodes count as one more rule, so that they get a group of their own.
+  const nodes = policyRules.flatMap(({ peers }) => peers.flatMap(nodesIn))
+  const rangesByRule = [...policyRules.map(rangesIn), nodes].map((ranges, rule) => ({ rule, ranges }))
+  const groups = new Map<string, AddressGroup>()
+  let matches = 0
+  for (const family of FAMILIES) {
+    for (const { rules, ...range } of splitAddressSpace(family, rangesByRule)) {
+      const group = groups.get(rules.join())
+      if (group) {
+        appendRange(group.ranges, range)
+        continue
+      }
+      matches += rules.length
+      if (matches > maxMatches) return [UNGROUPED_ADDRESSES]
+      const example = exampleOf(range, rules.includes(policyRules.length))
+      groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0, example })
+    }
+  }
+  return [...groups.values()]
 }
 
 const exampleOf = ({ family, first: value }: IpRange, isNode: boolean): AddressEndpoint => ({
@@ -90,26 +113,27 @@ interface AddressBound {
   step: number
 }
 
-/** All addresses of a family, split wherever a range begins or ends. */
-function swept(
+/**
+ * Splits the address space of a family at every range boundary with a sweep line, and lists the rules that cover each
+ * segment.
+ */
+function* splitAddressSpace(
   family: IpRange['family'],
   parts: readonly { rule: number; ranges: readonly IpRange[] }[],
-): (IpRange & { rules: number[] })[] {
+): Generator<IpRange & { rules: number[] }> {
   const marks = parts.flatMap(({ rule, ranges }) =>
     ranges.filter(range => range.family === family).flatMap(marksOf(rule)),
   )
   marks.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
   const open = new Map<number, number>()
   const end = EVERY_ADDRESS.find(range => range.family === family)?.last ?? 0n
-  const cuts: (IpRange & { rules: number[] })[] = []
   let first = 0n
   for (let i = 0; first <= end; ) {
     for (let mark = marks[i]; mark?.at === first; mark = marks[++i]) count(open, mark)
     const last = (marks[i]?.at ?? end + 1n) - 1n
-    cuts.push({ family, first, last, rules: [...open.keys()].sort((a, b) => a - b) })
+    yield { family, first, last, rules: [...open.keys()].sort((a, b) => a - b) }
     first = last + 1n
   }
-  return cuts
 }
 
 const marksOf =

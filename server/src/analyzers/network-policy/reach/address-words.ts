@@ -47,7 +47,7 @@ function gapsIn({ family, first, last }: IpRange, ranges: readonly IpRange[]): I
 
 const isShorterByGaps = ({ ranges, gaps }: Cover): boolean => costOf(ranges) > costOf(gaps)
 
-/** Described by the gaps if that is shorter. */
+/** Formats the ranges as a list, or as "network but exceptions" if that is shorter. */
 function formatCover(cover: Cover): string {
   const { ranges, network, every, gaps } = cover
   if (!isShorterByGaps(cover)) return formatShortList(ranges.map(formatRange), unquoted)

@@ -11,10 +11,14 @@ import type { NetworkPolicyRule } from '../model.ts'
 export interface Distinctions {
   /** Equal for pods that the evaluator treats alike. */
   key(pod: PodEndpoint): string
-  /** For a pod that no file shows: the further keys of the policies that select one of its labels. */
+  /**
+   * For a pod that is in no file, returns the label keys that it plausibly also has: the other keys of the podSelectors
+   * that require one of its labels.
+   */
   openKeys(pod: PodEndpoint): string[]
 }
 
+/** Collects the labels and port names that the policies use, so that pods can be grouped by only those. */
 export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyIndex): Distinctions {
   const namespaces = new Set(pods.map(({ namespace }) => namespace))
   const policies = [...[...namespaces].flatMap(index.inNamespace), ...index.ofOtherKinds].map(({ policy }) => policy)
@@ -36,7 +40,7 @@ export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyI
         labeled => labeled.openKeys ?? [],
       )
       const named = ports.flatMap(({ name, port, protocol }) => (names.has(name) ? [name, port, protocol] : []))
-      // A condition names its pod.
+      // The text of a condition names its pod, so pods with conditional verdicts cannot share a class.
       const isNode = hostNetwork && index.ofOtherKinds.length > 0
       const title = (isNode || workload?.mayUseHostNetwork || openKeys.some(key => values.has(key))) && pod.title
       const flags = [portsKnown, hostNetwork, incomplete]

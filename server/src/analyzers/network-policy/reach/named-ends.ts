@@ -32,7 +32,7 @@ export function listNamedAddressEnds(rules: readonly NetworkPolicyRule[]): Addre
 function endsOf({ target, when = true }: Peer): readonly AddressEndpoint[] {
   if (target?.type === 'domain') return [hostFor(target.written, target.pattern)]
   if (target?.type === 'nodes') return target.addresses ? [] : [NODES]
-  // A peer that can be anyone names no one.
+  // A conditional "all" is a placeholder for an unresolved peer, so it adds no ends.
   return target && (target.name !== 'all' || when === true) ? (ENTITIES.get(target.name) ?? []) : []
 }
 

@@ -1,4 +1,5 @@
 import type { ReachAddresses } from '../../../api/reach.ts'
+import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatIpRange } from '../../../kubernetes/ip-ranges.ts'
@@ -12,7 +13,7 @@ import type { PodClass } from './pod-classes.ts'
 import type { Sides } from './sides.ts'
 import { isCertainDenial, type VerdictNumbers } from './verdicts.ts'
 
-/** The numbers of the verdicts for pairs of ends. */
+/** Looks up the verdicts for pairs of ends, as indexes into the verdict table. */
 export interface Pairs {
   between(from: PodClass, to: PodClass): number
   /** Whether one end alone denies the connection for certain. */
@@ -24,7 +25,10 @@ export interface Pairs {
   isIsolated(side: TrafficSide, pods: PodClass): boolean
 }
 
-/** For the pairs in which at least one class is among the first `inScope`. */
+/**
+ * Precomputes both sides for every pair in which at least one class is among the first `inScope`. Other pairs are
+ * evaluated on demand.
+ */
 export function* evaluateClassPairs(
   classes: readonly PodClass[],
   inScope: number,
@@ -33,7 +37,8 @@ export function* evaluateClassPairs(
   const egress = (from: Endpoint, to: Endpoint) => sides.numberSide('egress', evaluator.side('egress', from, to))
   const ingress = (from: Endpoint, to: Endpoint) => sides.numberSide('ingress', evaluator.side('ingress', from, to))
   const verdictOf = (from: Endpoint, to: Endpoint) => verdicts.numberOf(egress(from, to), ingress(from, to))
-  // Evaluating the policies of one pod for all others is several times faster than changing the policies for each pair.
+  // Evaluating one pod's policies against all peers in a batch is several times faster than switching policies for each
+  // pair.
   const classesInScope = classes.slice(0, inScope)
   const rows = yield* flatMapTask(classes, ({ number, selectedEnd }) => {
     const others = number < inScope ? classes : classesInScope
@@ -72,7 +77,10 @@ interface Addresses extends Omit<ReachAddresses, 'verdict'> {
   example: Endpoint
 }
 
-/** All addresses, grouped by the rules for a pod. Pods with the same policies share the groups. */
+/**
+ * Returns a function that groups all addresses by which of a pod's rules match them. The groups are cached per list of
+ * policies.
+ */
 function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClass['pod']) => Addresses[] {
   const examples = new Map<string, Endpoint>()
   const describe = ({ ranges, isMatched, example }: AddressGroup, i: number): Addresses => ({
@@ -86,7 +94,9 @@ function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClas
     ),
   })
   const groupsFor = (side: TrafficSide) =>
-    memoize((policies: ReturnType<Evaluator['policies']>) => groupAddressesByRules(policies, side).map(describe))
+    memoize((policies: ReturnType<Evaluator['policies']>) =>
+      groupAddressesByRules(policies, side, [], INPUT_LIMITS.reachAddressMatches).map(describe),
+    )
   const groups = { egress: groupsFor('egress'), ingress: groupsFor('ingress') }
   const everywhere = groups.egress([])
   return (side, pod) => (pod.hostNetwork ? everywhere : groups[side](evaluator.policies(side, pod)))

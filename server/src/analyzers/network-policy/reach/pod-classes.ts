@@ -6,7 +6,7 @@ import type { Distinctions } from './distinctions.ts'
 
 /** Pods that no selector, block or port name can tell apart. */
 export interface PodClass {
-  /** Counts the classes in the order of their first pods. */
+  /** The index of the class, in order of first appearance. */
   number: number
   /** One of the pods, as a peer. It has no name and no node, because the pods of a class are different pods. */
   pod: PodEndpoint
@@ -21,8 +21,8 @@ export const withUnselectedAccount = (pod: PodEndpoint): PodEndpoint => ({
 })
 
 /**
- * The class of each pod, in the order of `pods`. A pod that no file shows, and a namespace whose name is unknown, count with
- * the labels that are known. Otherwise nearly every connection would depend on them.
+ * Returns the equivalence class of each pod, in the order of `pods`. Unknown pods and namespaces are treated as having
+ * only their known labels. Otherwise nearly every verdict would be "depends".
  */
 export function classifyPods(pods: readonly PodEndpoint[], distinctions: Distinctions): PodClass[] {
   const known = new Map<string, PodClass>()
@@ -35,8 +35,8 @@ export function classifyPods(pods: readonly PodEndpoint[], distinctions: Distinc
 }
 
 /**
- * Numbers that are equal for ends of one namespace with equal rows and columns. The diagonal must contain the verdict
- * between two different pods.
+ * Returns a group number for each end. Ends share a group if they have the same namespace, the same matrix row and
+ * column, and the same `outside` result. The diagonal must contain the verdict between two different pods.
  */
 export function groupPodClasses(
   matrix: ReachDraft['matrix'],

@@ -23,7 +23,10 @@ interface ScopedMembers {
   inScope: number
 }
 
-/** The traffic that policies allow between the workloads of a cluster, and between them and everything else. */
+/**
+ * The entry point of `reach`: computes the matrix of allowed traffic between a cluster's workloads, and between them
+ * and everything else. Equivalent pods are evaluated once, and the scope is truncated if it is too large.
+ */
 export function* computeNetworkReach(
   cluster: ManifestCluster,
   policyNamespaces: readonly string[],
@@ -54,7 +57,7 @@ export function* computeNetworkReach(
   const unseen = unmatchedPeers.filter((_, i) => isShown[members.length + i])
   const classes = podClasses.filter((_, i) => isShown[i])
   const between = yield* matrixOf(classes, inScope, pairs)
-  const described = describe(ends, unseen, classes, between, pairs)
+  const described = buildEndDrafts(ends, unseen, classes, between, pairs)
   return {
     scope: scope.title,
     ends: described,
@@ -85,7 +88,7 @@ const isUnlikeOthers = (
       between(podClass, pods) !== between(podClass, others) || between(pods, podClass) !== between(others, podClass),
   )
 
-/** Adds workloads to the scope until there are too many connections. The others stay outside the scope. */
+/** Returns how many of the `wanted` ends fit in the scope without exceeding `mostConnections`. */
 function* countInScope(
   wanted: readonly PodClass[],
   allClasses: readonly PodClass[],
@@ -105,7 +108,10 @@ function* countInScope(
   return wanted.length
 }
 
-/** Ends of the same class have the same row. */
+/**
+ * Builds the matrix of verdict numbers. Rows outside the scope only have the columns in the scope. Ends of the same
+ * class share a row.
+ */
 function* matrixOf(classes: readonly PodClass[], inScope: number, { between }: Pairs): Task<number[][]> {
   const classesInScope = classes.slice(0, inScope)
   const rowOf = memoize((from: PodClass) => classes.map(to => between(from, to)))
@@ -126,7 +132,11 @@ const withLoopback = (
     return row.with(i, loopback(podClass))
   })
 
-function describe(
+/**
+ * Builds the result's list of ends: the members with their isolation and outside addresses, then the placeholders for
+ * unseen pods.
+ */
+function buildEndDrafts(
   { members, inScope }: ScopedMembers,
   unseen: readonly PodEndpoint[],
   classes: readonly PodClass[],

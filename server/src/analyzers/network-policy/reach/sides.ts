@@ -12,11 +12,11 @@ import { directionOfSide, type SelectedPolicy, type TrafficSide } from '../evalu
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import { actionOfRule, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 
-/** A decision of the evaluator with numbers for its policies and rules. There is only one object for equal results. */
+/** A side's decision in which policies and rules are table indexes. Interned: equal results are the same object. */
 export interface NumberedSide {
   number: number
   result: ReachSide
-  /** As written, with the numbers of the rules. */
+  /** The ports allowed as written, with the indexes of the allowing rules. */
   ports: PortSet<number>
   decision: SideDecision
   /** The same result without its policies and ports. */
@@ -24,13 +24,20 @@ export interface NumberedSide {
 }
 
 export interface Sides extends Pick<ReachDraft, 'policies' | 'rules'> {
-  /** The numbers of the policies that isolate a pod as written. All that select it, and their allowing rules, are numbered on first use. */
+  /**
+   * Returns the indexes of the policies that isolate a pod as written. Also adds all selecting policies and their allow
+   * rules to the tables.
+   */
   numberPolicies(side: TrafficSide, selected: readonly SelectedPolicy[]): number[]
   numberSide(side: TrafficSide, decision: SideDecision): NumberedSide
   /** Whether a numbered policy has a range that the address of a pod can be in. */
   hasBlocks(): boolean
 }
 
+/**
+ * Creates the policy and rule tables of a `reach` result, and the functions that convert side decisions to refer to
+ * them by index.
+ */
 export function createSideTable(): Sides {
   const [policies, rules]: [Sides['policies'], Sides['rules']] = [[], []]
   const ruleNumbers = new Map<NetworkPolicyRule | undefined, number>()
@@ -114,7 +121,10 @@ function whyOf(decision: SideDecision): ReachSide['why'] {
   return byPolicies.policies.some(({ selects }) => holdsAsWritten(selects)) ? 'policies' : 'unselected'
 }
 
-/** Most plugins apply no policies to a pod with hostNetwork. What is certain counts, whatever the files literally say. */
+/**
+ * Returns the ports that a side allows if the files are taken literally, except that a certain verdict takes
+ * precedence. A hostNetwork pod gets all ports, because most plugins apply no policies to it.
+ */
 export function allowedPortsAsWritten(decision: SideDecision): PortSet<Reason> {
   if (decision.why === 'host-network' || decision.why === 'loopback') return EVERY_PORT
   const { mayAllow, byPolicies } = decision
@@ -126,20 +136,27 @@ const withCertain = memoizeByObject(({ mayAllow, mayDeny, byPolicies }: SideDeci
   return unionOfPorts([...written, ...subtractPorts(subtractPorts(mayAllow, mayDeny), written)])
 })
 
-/** Why the ports that are not among `allowed` are denied: what holds as written, or else what may. */
+/**
+ * Lists the reasons for denying the ports outside `allowed`. Reasons that hold as written take precedence over merely
+ * possible ones.
+ */
 export const listDenialReasons = ({ mayDeny }: SideDecision, allowed: PortSet<unknown>): Reason[] =>
   subtractPorts(mayDeny, allowed).flatMap(({ reasons }) => {
     const written = reasons.filter(reason => reason.action !== 'Pass' && holdsAsWritten(truthOfReason(reason)))
     return written.length > 0 ? reasons.filter(reason => holdsAsWritten(truthOfReason(reason))) : reasons
   })
 
-/** `why` already says that the result depends on hostNetwork. */
+/**
+ * Names the first unknown fact that a side's verdict depends on. hostNetwork is omitted, because `why` already reports
+ * it.
+ */
 export function describeSideDependency(decision: SideDecision): string | undefined {
   const { engine, why, gaps } = decision
   if (engine || (why !== 'policies' && why !== 'node-local')) return engine?.title
   const uncertain = uncertainPorts(decision)
   if (uncertain.length === 0) return undefined
-  // In each location of the other end, the rules are certain.
+  // Also search `byPolicies`: after the split by the peer's location, the reasons no longer have their location
+  // conditions.
   const conditions = [...uncertain, ...uncertainPorts(decision.byPolicies)]
     .flatMap(({ reasons }) => reasons.map(truthOfReason))
     .find(hasConditions)

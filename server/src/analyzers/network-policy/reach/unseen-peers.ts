@@ -13,8 +13,9 @@ import { allPolicyRules } from '../parts.ts'
 import { minimalLabelsForSelector } from '../selected-pods.ts'
 
 /**
- * Creates a pod for each peer of a rule that no known pod matches, such as pods of other repositories. The subject of a
- * cluster-wide policy counts as a peer, because it need not name a namespace. `selected` are listed already.
+ * Creates a placeholder pod for each peer that no known pod matches, such as pods from other repositories. A
+ * cluster-wide policy's own selector is treated as a peer, because it need not name a namespace. Pods in `selected` are
+ * not duplicated.
  */
 export function* createUnseenPeerPods(
   known: readonly PodEndpoint[],
@@ -67,7 +68,11 @@ function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
   return variants.length > 0 ? variants.map(matchExpressions => ({ ...selector, matchExpressions })) : [selector]
 }
 
-/** "pods with app=web in shop", "every pod in namespaces with team=ops". undefined for addresses, and for unknown labels. A namespace can be implied or named; `key` is the same for both. */
+/**
+ * Creates a placeholder pod with the minimal labels that match a peer, and a title such as "pods with app=web in shop"
+ * or "every pod in namespaces with team=ops". `key` is the same whether the namespace is implied or named. Returns
+ * undefined for addresses and incomplete peers.
+ */
 export function createPodForPeer(
   { podSelector, namespaceSelector, ipBlock, incomplete }: Peer,
   policyNamespace: string,

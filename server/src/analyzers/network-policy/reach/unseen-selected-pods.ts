@@ -48,7 +48,7 @@ export function* findUnseenSelectedPods(
 const hasKnownSelector = ({ namespace, policy }: IndexedPolicy): boolean =>
   namespace !== CLUSTER_WIDE && policy.extension?.rejection === undefined && !isTemplatedSelector(policy.podSelector)
 
-/** "every pod in shop" would be wrong if other policies select some of these pods. */
+/** Retitles "every pod in shop" as "other pods in shop" if the namespace also has more specific placeholders. */
 function renameCatchAlls(selectedEnds: readonly UnseenSelectedPod[]): UnseenSelectedPod[] {
   const byNamespace = groupBy(selectedEnds, ({ pod }) => pod.namespace)
   return selectedEnds.map(({ pod, indexed }) => {

@@ -11,8 +11,8 @@ export interface VerdictNumbers {
 }
 
 /**
- * `isBrief`: denials do not name their policies. If each of a thousand workloads has its own policy, there are then a few
- * verdicts for the denied pairs instead of a million.
+ * Creates a table that interns verdicts. With `isBrief`, denials omit their policies: if each of a thousand workloads
+ * has its own policy, the denied pairs then share a few verdicts instead of a million.
  */
 export function createVerdictTable(isBrief: boolean): VerdictNumbers {
   const verdicts: ReachVerdict[] = []
@@ -36,7 +36,10 @@ export function createVerdictTable(isBrief: boolean): VerdictNumbers {
 export const isCertainDenial = ({ result }: NumberedSide): boolean =>
   result.allowed === 'none' && result.dependsOn === undefined
 
-/** Both ends must allow the connection, so one that denies it for certain decides. */
+/**
+ * Combines two sides into a verdict. Both must allow a port, so a certain denial on one side overrides any uncertainty
+ * on the other.
+ */
 function verdictOf(egress: NumberedSide, ingress: NumberedSide): ReachVerdict {
   const ports = intersectPorts(egress.ports, ingress.ports)
   const mayDepend = [egress, ingress].some(({ result }) => result.allowed === 'depends' || result.dependsOn)

@@ -8,7 +8,10 @@ import { type Direction, rulesForDirection } from '../model.ts'
 import { DIRECTIONS, directionPlace } from '../parts.ts'
 import { hasKnownNamespace, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
-/** The policies with a rule that allows everything. Thousands of policies can have the same selector, and so share the search. */
+/**
+ * Finds the policies with a rule that allows everything. Cached by direction, namespace and labels, because thousands
+ * of policies can have the same selector.
+ */
 const allowingAll = memoizeByObject((lookup: PolicyContext['lookup']) =>
   memoize((key: string) => {
     const [type, namespace, labels] = JSON.parse(key) as [Direction, string, [string, string][]]

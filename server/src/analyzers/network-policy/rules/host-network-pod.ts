@@ -3,7 +3,7 @@ import { selectsAll } from '../../../objects/selectors.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { networkPolicyExample, WEB_TARGET } from '../lint/example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { podsMatchingPeer, selectedWorkloads } from '../selected-pods.ts'
@@ -72,7 +72,7 @@ spec:
         - name: agent
           image: agent
 `,
-      WEB_TARGET,
+      WEB_DEPLOYMENT,
     ),
   },
   messages: {

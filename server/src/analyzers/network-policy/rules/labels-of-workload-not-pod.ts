@@ -3,7 +3,7 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { diagnosePeer } from '../diagnosis/peer.ts'
 import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
-import { networkPolicyExample, WEB_TARGET } from '../lint/example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
 import { formatLabelsPhrase, selectWorkloadFixes } from '../lint/selector-fixes.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -24,7 +24,7 @@ policyTypes: [Ingress]
 ingress:
   - from:
       - podSelector: {}`),
-      WEB_TARGET,
+      WEB_DEPLOYMENT,
     ),
     good: joinDocuments(
       networkPolicyExample(`podSelector:
@@ -34,7 +34,7 @@ policyTypes: [Ingress]
 ingress:
   - from:
       - podSelector: {}`),
-      WEB_TARGET,
+      WEB_DEPLOYMENT,
     ),
   },
   messages: {

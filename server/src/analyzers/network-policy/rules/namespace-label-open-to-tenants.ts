@@ -62,14 +62,14 @@ ingress:
         const { path, namespaceSelector, podSelector } = peer
         if (!namespaceSelector || !podSelector || !selectsAllNamespaces(namespaceSelector) || selectsAll(podSelector))
           continue
-        report('open', atValue([...path, 'namespaceSelector']), {}, { fixes: onlyWhereTheyAre(peer, context) })
+        report('open', atValue([...path, 'namespaceSelector']), {}, { fixes: restrictNamespaceFixes(peer, context) })
       }
     }
   },
 })
 
-/** A fix only if the checked files have such pods in exactly one namespace. */
-function onlyWhereTheyAre(peer: Peer, context: PolicyContext): FixPlan[] {
+/** Returns a fix that restricts the peer to one namespace, if all matching pods in the files are in that namespace. */
+function restrictNamespaceFixes(peer: Peer, context: PolicyContext): FixPlan[] {
   const namespaces = [...new Set(podsMatchingPeer(peer, context).map(({ namespace }) => namespace))]
   const [only] = namespaces
   if (only === undefined || namespaces.length > 1 || !isDns1123Label(only)) return []

@@ -50,7 +50,7 @@ ingress:
   check({ policy, cluster }, { report }) {
     const selectors = allPolicyRules(policy).flatMap(({ peers }) => peers.flatMap(peer => peer.namespaceSelector ?? []))
     for (const { value, at, change, hasOthers } of selectors.flatMap(nameConditions)) {
-      if (hasPlaceholder(value) || isCarried(value, cluster)) continue
+      if (hasPlaceholder(value) || mayHaveNameLabel(value, cluster)) continue
       const isKnown = cluster.namespaces.has(value)
       const isSure = isKnown || BUILT_IN.has(value)
       // Next to other labels, "name" is part of a platform's own scheme.
@@ -69,6 +69,7 @@ interface UnknownLabelValue {
   hasOthers?: boolean
 }
 
+/** Lists a selector's conditions on the label "name", each with the change to kubernetes.io/metadata.name. */
 function nameConditions({ path, matchLabels, matchExpressions, incomplete }: LabelSelector): UnknownLabelValue[] {
   if (incomplete) return []
   const label = matchLabels.get('name')
@@ -93,7 +94,7 @@ function nameConditions({ path, matchLabels, matchExpressions, incomplete }: Lab
   return [...labels, ...expressions]
 }
 
-function isCarried(value: string, { namespaces }: ManifestCluster): boolean {
+function mayHaveNameLabel(value: string, { namespaces }: ManifestCluster): boolean {
   for (const { labels, incomplete } of namespaces.values()) if (incomplete || labels.get('name') === value) return true
   return false
 }

@@ -55,7 +55,10 @@ export default defineRule<PolicyContext>()({
   },
 })
 
-/** All NetworkPolicies of a namespace may select a made-up pod. With 1,000 of them, a check would take a minute. */
+/**
+ * Returns a cached evaluator for the Admin tier alone. Every NetworkPolicy of a namespace may select a sample pod, so
+ * with 1,000 policies the full evaluator would take a minute.
+ */
 const adminTierOf = memoizeByObject((index: PolicyIndex) =>
   createEvaluator({ ...index, candidates: () => index.ofOtherKinds.filter(({ tier }) => tier === 'Admin') }),
 )
@@ -74,7 +77,7 @@ function endsOf({ peers, direction }: NetworkPolicyRule, pod: PodEndpoint, conte
   return peers.length > 0 ? listed : [createOpenSamplePod({}, context.cluster), ...listed]
 }
 
-/** A rule of the Admin tier, if this tier certainly denies all ports of `rule`. */
+/** Returns the reason from the Admin tier, if that tier certainly denies all ports of `rule` for the peer. */
 function findDenial(rule: NetworkPolicyRule, pod: PodEndpoint, peerEndpoint: Endpoint, context: PolicyContext) {
   const { mayAllow, mayDeny } = decidePodTraffic(pod, rule.direction, peerEndpoint, context)
   const written = portsOfRule(rule, rule.direction === 'Egress' ? peerEndpoint : pod)

@@ -50,7 +50,7 @@ ingress:
     if (policy.incomplete) return
     const namespace = namespaceOfPolicy(policy)
     for (const direction of DIRECTIONS) {
-      for (const { rule, by } of coveredIn(rulesForDirection(policy, direction), namespace)) {
+      for (const { rule, by } of findCoveredRules(rulesForDirection(policy, direction), namespace)) {
         // netpol/except-undone reports this, and the wider rule is more likely to be the mistake.
         if (rule.peers.some(hasExclusions) && !by.peers.some(hasExclusions)) continue
         report(
@@ -74,8 +74,8 @@ ingress:
   },
 })
 
-/** If two rules are equal, the second one is covered. */
-function coveredIn(
+/** Finds the rules that another rule covers. Of two equivalent rules, only the second is returned. */
+function findCoveredRules(
   rules: readonly NetworkPolicyRule[],
   namespace: string,
 ): { rule: NetworkPolicyRule; by: NetworkPolicyRule }[] {

@@ -57,7 +57,10 @@ ingress:
   },
 })
 
-/** Not preferred: it isolates pods that accepted all traffic in this direction before. */
+/**
+ * Returns the fix that adds a direction to policyTypes. It is not preferred, because it isolates pods that were open in
+ * this direction.
+ */
 function addType(policy: NetworkPolicy, type: Direction): FixPlan {
   const spec = policySpecPath(policy)
   const types = [...spec, 'policyTypes']

@@ -50,7 +50,10 @@ export default defineRule<PolicyContext>()({
   },
 })
 
-/** The peers of a rule apply to all of its ports, and the other ports may be public on purpose. */
+/**
+ * Returns a fix that restricts a rule to its own namespace. There is none for several ports or peers: peers apply to
+ * all ports, and the other ports may be public on purpose.
+ */
 function onlyOwnNamespace({ path, ports, peers, peersGiven }: NetworkPolicyRule): FixPlan[] {
   if (ports.length > 1 || peers.length > 1) return []
   const title = 'Allow only pods from this namespace'

@@ -5,7 +5,7 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { formatShortList, unquoted } from '../../quoting.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import { protocolOfPort } from '../defaults.ts'
-import { WEB_TARGET, webPortPolicyExample } from '../lint/example.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample } from '../lint/example.ts'
 import { listNamedPorts } from '../lint/named-ports.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -81,8 +81,8 @@ export default defineRule<PolicyContext>()({
     ignores:
       'Pods that are not in the checked files, and pods partly written by a template. If the rule applies to all pods of a namespace, an unknown name is information, because the files may not contain all of them. If the rule also lists the similar name that the pods have, it is a hint.',
     fixes: 'Changes the name to the one that was probably intended, or the protocol to that of the port.',
-    bad: joinDocuments(webPortPolicyExample('htpp\n      - port: control'), WEB_TARGET),
-    good: joinDocuments(webPortPolicyExample('http\n      - port: control', 'UDP'), WEB_TARGET),
+    bad: joinDocuments(webPortPolicyExample('htpp\n      - port: control'), WEB_DEPLOYMENT),
+    good: joinDocuments(webPortPolicyExample('http\n      - port: control', 'UDP'), WEB_DEPLOYMENT),
   },
   checks: [unknownName, otherProtocol],
 })

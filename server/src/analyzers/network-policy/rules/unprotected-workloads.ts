@@ -10,14 +10,14 @@ import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
 import { CLUSTER_WIDE } from '../evaluate/policies.ts'
 import { listOptOutConditions, type NamespaceCoverage, namespaceCoverage, needsPolicy } from '../lint/coverage.ts'
 import { defaultDenyFixes, type Host } from '../lint/default-deny.ts'
-import { networkPolicyExample, WEB_TARGET } from '../lint/example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
 import { listSensitivePorts } from '../lint/sensitive-ports.ts'
 import type { Direction } from '../model.ts'
 import { DIRECTIONS, policySpecPath, SECTIONS } from '../parts.ts'
 import { type ClusterContext, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
 const example = (selector: string): string =>
-  joinDocuments(networkPolicyExample(`podSelector:${selector}\npolicyTypes: [Ingress]`, 'deny'), WEB_TARGET)
+  joinDocuments(networkPolicyExample(`podSelector:${selector}\npolicyTypes: [Ingress]`, 'deny'), WEB_DEPLOYMENT)
 
 const DEFINITION = {
   id: 'netpol/unprotected-workloads',
@@ -55,7 +55,7 @@ export default defineRule<PolicyContext>()({
       workload => namespace !== 'default' || context.areTogether(object, workload.object),
     )
     if (DIRECTIONS.every(direction => coverage[direction].length === 0) || hasOtherCause(context)) return
-    reportGaps(
+    reportUnprotectedWorkloads(
       { namespace, object, metadata: policy.metadata },
       atKey(policySpecPath(policy)),
       coverage,
@@ -72,11 +72,27 @@ export const workloadWithoutPoliciesRule = defineRule<ClusterContext & { workloa
     const { workload } = context
     const unprotectedNamespace = context.withoutPolicies(workload.namespace)
     if (!unprotectedNamespace || !isSameObject(unprotectedNamespace.leading.object, workload.object)) return
-    reportGaps(workload, atValue([...workload.metadata.path, 'name']), unprotectedNamespace.coverage, context, report)
+    reportUnprotectedWorkloads(
+      workload,
+      atValue([...workload.metadata.path, 'name']),
+      unprotectedNamespace.coverage,
+      context,
+      report,
+    )
   },
 })
 
-function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, context: ClusterContext, report: Report): void {
+/**
+ * Reports a namespace's unprotected workloads as one problem. A direction counts if a policy of the namespace isolates
+ * it. Ingress also counts if the namespace has no policies, or a sensitive port is open.
+ */
+function reportUnprotectedWorkloads(
+  host: Host,
+  at: Place,
+  coverage: NamespaceCoverage,
+  context: ClusterContext,
+  report: Report,
+): void {
   const { namespace } = host
   const local = context.index.around(namespace).filter(indexed => indexed.namespace !== CLUSTER_WIDE)
   const isIsolated = (direction: Direction) => local.some(({ policy }) => isolatesDirection(policy, direction))
@@ -122,7 +138,10 @@ const namesOf = (workloads: readonly { name: string }[]): string =>
 const serversIn = (pod: Workload) =>
   listSensitivePorts(pod).map(({ server }) => ({ kind: pod.kind, name: pod.name, server }))
 
-/** Other rules report a misspelled selector, and a label that avoids the default deny. A patch can change a selector. */
+/**
+ * Checks whether a misspelled selector or an opt-out label may be the cause, which other lint rules report, or whether
+ * a patch may change a selector.
+ */
 const hasOtherCause = (context: PolicyContext): boolean =>
   context.lookup
     .policiesIn(namespaceOfPolicy(context.policy))

@@ -80,7 +80,9 @@ const isForDns = ({ podSelector }: Peer): boolean =>
   !podSelector.incomplete &&
   Array.from(DNS_LABELS).some(([key, value]) => podSelector.matchLabels.get(key) === value)
 
-/** kustomize only adds labels to matchLabels. */
+/**
+ * Returns the fix that rewrites a podSelector as matchExpressions, because kustomize only adds labels to matchLabels.
+ */
 function withExpressions({ path, podSelector }: Peer): FixPlan {
   const { matchLabels = new Map(), matchExpressions = [] } = podSelector ?? {}
   const value = [

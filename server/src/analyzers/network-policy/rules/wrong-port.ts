@@ -3,7 +3,7 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { writePortCorrection } from '../diagnosis/corrections.ts'
 import { diagnosePorts } from '../diagnosis/port.ts'
-import { WEB_TARGET, webPortPolicyExample, webServiceExample } from '../lint/example.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from '../lint/example.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -16,8 +16,8 @@ export default defineRule<PolicyContext>()({
     ignores:
       'Programs listen on ports that they do not declare. So a port is only reported if it differs from the closed one by a single digit or two swapped ones, or if no rule allows any port of the Service. An ingress port is not a typo of a port that another policy already lists for the pods. Also ignored are numbers that occur anywhere in the workload, its ConfigMaps or the values of its chart, rules for a whole namespace, and namespaces with objects that are not in the checked files.',
     fixes: 'Changes the port to that of the pods.',
-    bad: joinDocuments(webPortPolicyExample(8008), WEB_TARGET, webServiceExample()),
-    good: joinDocuments(webPortPolicyExample(8080), WEB_TARGET, webServiceExample()),
+    bad: joinDocuments(webPortPolicyExample(8008), WEB_DEPLOYMENT, webServiceExample()),
+    good: joinDocuments(webPortPolicyExample(8080), WEB_DEPLOYMENT, webServiceExample()),
   },
   messages: {
     typo: '{kind} "{name}" has no port {port}. Did you mean {meant}, to which Service "{service}" sends?',
@@ -25,7 +25,7 @@ export default defineRule<PolicyContext>()({
   },
   check(context, { report }) {
     const mistakes = allPolicyRules(context.policy).flatMap(rule => diagnosePorts(rule, context))
-    // One corrected port opens the pods, so their other ports are no further problems.
+    // Report only the first "closed" mistake, because one corrected port already opens the pods.
     const isOnlyClosed = mistakes.every(({ type }) => type === 'closed')
     const reported = isOnlyClosed ? mistakes.slice(0, 1) : mistakes.filter(({ type }) => type === 'typo')
     for (const mistake of reported) {

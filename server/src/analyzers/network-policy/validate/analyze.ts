@@ -33,7 +33,10 @@ const WARNS_OF_CIDRS: Minor = 33
 /** Since this version kube-apiserver validates the values of matchExpressions. */
 const CHECKS_SELECTOR_VALUES: Minor = 26
 
-/** The policy, and all errors of kubectl and kube-apiserver, or the warnings if they accept it. */
+/**
+ * Reads and validates a policy. Returns the model with all errors of kubectl and kube-apiserver, or with their warnings
+ * if they accept it.
+ */
 export function analyzeNetworkPolicy(
   object: KubernetesObject,
   context: ServerContext,
@@ -58,8 +61,8 @@ export function analyzeNetworkPolicy(
     ...structure.flatMap(problem => structureFindings(object, problem, schema, findMisplacedNetworkKey)),
     ...invalid.filter(createDecodableFilter(structure, object)),
   ]
-  const isTaken = !findings.some(({ apiServer }) => apiServer?.fatal)
-  const warnings = isTaken && version >= WARNS_OF_CIDRS ? cidrWarnings(model) : []
+  const isAccepted = !findings.some(({ apiServer }) => apiServer?.fatal)
+  const warnings = isAccepted && version >= WARNS_OF_CIDRS ? cidrWarnings(model) : []
   return { model, findings: [...findings, ...warnings] }
 }
 

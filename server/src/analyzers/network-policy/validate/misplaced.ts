@@ -13,7 +13,9 @@ import { nodeToValue } from '../../../yaml/value.ts'
 import type { FindMisplaced, Misplaced } from '../../validation/unknown-field.ts'
 import { peer, port } from '../schema.ts'
 
-/** Keys of a NetworkPolicy that are one level too high or too low, or in the wrong direction. */
+/**
+ * Returns advice and fixes for an unknown key that is one level too high or too low, or belongs to the other direction.
+ */
 export const findMisplacedNetworkKey: FindMisplaced = (object, path) => {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1)
@@ -68,7 +70,7 @@ function inPort(object: KubernetesObject, path: Path, key: string): Misplaced | 
   return { advice: `"${key}" belongs in the rule, next to "ports".`, fixes: moveUp(object, path) }
 }
 
-/** From a list item to the object that contains the list. */
+/** Returns a fix that moves a key from a peer or port up to its rule. */
 function moveUp(object: KubernetesObject, path: Path): FixPlan[] {
   const key = String(path.at(-1))
   const up = path.slice(0, -3)
@@ -92,7 +94,10 @@ const selectedBy = (key: unknown): string | undefined => /^(?:pod|namespace|node
 
 const PEER_SELECTORS: readonly unknown[] = ['podSelector', 'namespaceSelector']
 
-/** A selector inside another one either repeats it, or belongs next to it. */
+/**
+ * Handles a selector nested in another selector: it is either a redundant wrapper, or belongs next to the outer
+ * selector.
+ */
 function inNestedSelector(object: KubernetesObject, path: Path, selector: MappingNode): Misplaced | undefined {
   const [holderKey, outerKey, key] = path.slice(-3)
   if (selectedBy(key) === undefined || selectedBy(key) === selectedBy(outerKey))
@@ -119,7 +124,10 @@ function unwrap(object: KubernetesObject, path: Path, selector: MappingNode): Fi
   return [{ title: `Move ${listAnd(keys)} up to "${path.at(-2)}"`, preferred: true, changes }]
 }
 
-/** Labels directly under a selector. One fix moves all of them, so thousands of labels share it. */
+/**
+ * Finds labels written directly under a selector instead of under matchLabels. Cached per selector, because thousands
+ * of labels can share the one fix that moves them all.
+ */
 const strayLabelsFinder = (object: KubernetesObject) =>
   memoize((path: string): Misplaced & { labels: ReadonlySet<string> } => {
     const selectorPath: Path = JSON.parse(path)
@@ -172,7 +180,7 @@ const renameTo = (object: KubernetesObject, path: Path, to: string): Misplaced =
 
 export const jsonAtPath = (object: KubernetesObject, path: Path): Json => nodeToValue(nodeAt(object.root, path)) as Json
 
-/** `podSelector: …` of a rule as the only item of a new list `from`. */
+/** Returns a fix that makes a key the only item of a new list, such as moving a rule's podSelector into `from`. */
 function inNewList(object: KubernetesObject, path: Path, list: string): FixPlan[] {
   if (!isFieldUnset(object, path, list)) return []
   const key = String(path.at(-1))
@@ -189,7 +197,7 @@ function inNewList(object: KubernetesObject, path: Path, list: string): FixPlan[
   ]
 }
 
-/** The key and its value in a new object with one of these names. */
+/** Returns one fix for each of `names` that is unset. Each fix nests the key under that name. */
 function wrapIn(object: KubernetesObject, path: Path, names: readonly string[]): FixPlan[] {
   const key = String(path.at(-1))
   const parent = [...object.path, ...path.slice(0, -1)]

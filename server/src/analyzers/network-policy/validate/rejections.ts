@@ -69,7 +69,7 @@ function fixesFor(error: NetworkPolicyError): FixPlan[] {
   }
 }
 
-/** The transport protocols of other protocols. */
+/** Maps application protocols to their transport protocol. */
 const LAYERS: ReadonlyMap<string, string> = new Map([
   ['http', 'TCP'],
   ['https', 'TCP'],
@@ -88,7 +88,10 @@ function distinctTypes(types: readonly string[], { at }: NetworkPolicyError): Fi
 
 type PeerError = Extract<NetworkPolicyError, { fault: 'peer-empty' | 'peer-mixed' }>
 
-/** None is preferred, because they allow more or less traffic. */
+/**
+ * Returns the fixes for an empty peer, or a peer that mixes an ipBlock with selectors. None is preferred, because each
+ * decides which traffic is allowed.
+ */
 function peerFixes({ fault, peer }: PeerError): FixPlan[] {
   const { path, index, ipBlock } = peer
   if (fault === 'peer-empty') {

@@ -4,7 +4,10 @@ import { type DecodedObject, toDecodedJson } from '../../validation/to-decoded-j
 import { effectivePolicyTypes, protocolOfPort } from '../defaults.ts'
 import type { NetworkPolicy, NetworkPolicyRule } from '../model.ts'
 
-/** The policy with its defaults (pkg/apis/networking/v1/defaults.go), without what the strategy clears. */
+/**
+ * Returns the policy as kube-apiserver stores it: with defaults (pkg/apis/networking/v1/defaults.go), and without the
+ * fields that the registry strategy clears.
+ */
 export function applyNetworkPolicyDefaults(
   object: KubernetesObject,
   policy: NetworkPolicy,
@@ -26,7 +29,7 @@ export function applyNetworkPolicyDefaults(
   return { ...value, spec: served }
 }
 
-/** A port has no endPort if the server clears it, which the policy already takes into account. */
+/** Defaults each port's protocol, and drops endPort if the model lacks it because its feature gate is disabled. */
 function storedRule(value: DecodedObject, rule: NetworkPolicyRule): DecodedObject {
   if (rule.ports.length === 0) return value
   const ports = rule.ports.map((port, i) => {

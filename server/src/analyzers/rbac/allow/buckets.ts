@@ -1,4 +1,4 @@
-/** What the label-permission webhook denies, and the change of an annotation that allows it. */
+/** Finds writes that the label-permission webhook denies, and builds the annotation edits that allow them. */
 import type { ApiRequest } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { toAuthorizationAttributes } from '../../../request/normalize.ts'
@@ -33,7 +33,10 @@ export const buildBucketAnnotation = ({ names, resource, bucket }: GuardedWrite)
   [names.annotation]: `{${JSON.stringify(resource)}: [${JSON.stringify(bucket)}]}`,
 })
 
-/** A key that is a pattern is left alone, because it also matches other resources. [] if the annotation is unreadable. */
+/**
+ * Returns the changes that add the write's bucket to the role's label-permission annotation, or [] if the annotation is
+ * unreadable. A key that is a pattern is not extended, because it also matches other resources.
+ */
 export function addBucketToRole({ object }: IndexedRole, write: GuardedWrite): Change[] {
   const key = write.names.annotation
   const annotation = readBucketAnnotation(object, key)

@@ -1,4 +1,4 @@
-/** The edits that grant missing permissions to one user. */
+/** Builds the candidate edits that grant missing permissions to one user. */
 
 import type { PermissionChange } from '../../../api/diff.ts'
 import type { ApiRequest, GrantedRule, Request } from '../../../api/request.ts'
@@ -28,8 +28,8 @@ import {
   findBestRole,
   findExactRoles,
   type Grantee,
+  hasClusterWideAccessTo,
   subjectOfUser,
-  worksEverywhereOn,
 } from './grantee.ts'
 import { findMissingPermissions } from './needed.ts'
 import { buildNewRoleCandidateEdit } from './new-role.ts'
@@ -41,6 +41,11 @@ import { buildSubjectCandidateEdits } from './wrong-subject.ts'
 
 const NO_USER = 'It names no user. Add one with --as'
 
+/**
+ * Returns the first denial among the requests, with the candidate edits that would remove it. A denial covers one
+ * user's missing permissions in one namespace. The label-permission webhook is checked only if RBAC allows every
+ * request.
+ */
 export function findPermissionDenial(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
@@ -95,7 +100,10 @@ export function findPermissionDenial(
   }
 }
 
-/** A part of a template helps if it has a rule for the resource, only adds verbs, binds a role, or widens the scope. */
+/**
+ * Checks by a text heuristic whether a template fragment could grant the permission: it names the resource, only adds
+ * verbs, binds a role, or widens the scope.
+ */
 const mayGrant = prefilter(
   (text: string, { resource, verb, path }: RequestAttributes) =>
     [resource || path, 'roleRef', 'Cluster'].some(word => text.includes(word)) ||
@@ -117,6 +125,10 @@ const joinCorrections = (corrections: readonly RuleCorrection[], factory: GrantE
 const isCoveredBy = ({ rule, namespace }: PermissionChange, rules: readonly GrantedRule[]): boolean =>
   findUncoveredPermissions(toPolicyRule(rule), namespace, rules.map(toPolicyRule)).length === 0
 
+/**
+ * Returns the edits that a maintainer would usually make for a service account: extend its own roles, or add a new
+ * role.
+ */
 function candidateEditsForServiceAccount(
   needs: readonly Need[],
   grantee: Grantee,
@@ -127,9 +139,9 @@ function candidateEditsForServiceAccount(
   const inRoles = [...byRole].flatMap(([role, rules]) => (role ? { role, rules } : []))
   const rules = [...byRole.values()].flat()
   // Not every role can be edited, such as one in a downloaded chart.
-  const namespace = rules.every(rule => worksEverywhereOn(rule, grantee)) ? '' : grantee.namespace
+  const namespace = rules.every(rule => hasClusterWideAccessTo(rule, grantee)) ? '' : grantee.namespace
   const usual = [...(forNewRole ? [] : factory.inRoles(inRoles)), factory.inNewRole(rules, namespace)]
-  // A role that others share, or that is for more namespaces than needed, is offered after a new one.
+  // Extending a role that other subjects share, or that covers more namespaces than needed, is offered last.
   const widerRole = rules[0] && findBestRole(rules[0], findApplicableRoles(grantee), grantee)
   return [
     ...usual.map(candidateEdit => ({ ...candidateEdit, isUsual: true })),
@@ -137,7 +149,10 @@ function candidateEditsForServiceAccount(
   ]
 }
 
-/** A sidecar can lack permissions both in all namespaces and in its own, so one candidate edit can change several roles. */
+/**
+ * Returns the edits that grant a sidecar all its missing permissions. Some can be cluster-wide and others namespaced,
+ * so one candidate edit can change several roles.
+ */
 function candidateEditsForSidecar(
   { needs, reason }: SidecarNeeds,
   grantee: Grantee,
@@ -171,7 +186,10 @@ const joinCandidateEdits = (parts: readonly CandidateEdit[]): CandidateEdit => (
   isStated: change => parts.some(({ isStated }) => isStated?.(change)),
 })
 
-/** These grant exactly what is missing. A person is also offered the same without the names of the objects. */
+/**
+ * Returns the edits that grant exactly the missing permissions. For a human user, it also returns variants without
+ * resourceNames.
+ */
 function candidateEditsForRequests(
   needs: readonly Need[],
   grantee: Grantee,
@@ -196,7 +214,7 @@ interface Extension {
 /** Makes the candidate edits that give rules to one user, with their titles and dangers. */
 interface GrantEditFactory {
   inRoles(extensions: readonly Extension[]): CandidateEdit[]
-  /** Default: in the namespace in which they are missing. */
+  /** `namespace` defaults to the namespace in which the permissions are missing. */
   inNewRole(rules: readonly GrantedRule[], namespace?: string): CandidateEdit
   byCorrection(correction: RuleCorrection): CandidateEdit
   describe: DescribeGrant
@@ -245,7 +263,10 @@ const formatRules = (rules: readonly GrantedRule[]): string => listAnd(rules.map
 const hasWildcard = ({ resourceNames, ...lists }: GrantedRule): boolean =>
   Object.values(lists).some(items => items.some(item => item.includes('*')))
 
-/** The webhook reads the annotations of all roles that are bound to the user by name. */
+/**
+ * Builds the denial for a write that the label-permission webhook rejects. Its edits add the bucket to an existing or a
+ * new role, because the webhook reads the annotations of all roles that are bound to the user by name.
+ */
 function bucketDenial(
   { request, write, rule }: ReturnType<typeof findMissingBuckets>[number],
   index: RbacIndex,

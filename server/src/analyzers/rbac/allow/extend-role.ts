@@ -6,7 +6,10 @@ import type { Change } from '../../../yaml/change.ts'
 import { type IndexedRole, type PolicyRule, type RuleList, toPolicyRule } from '../model.ts'
 import { rulesOnGroup, rulesOnResource } from './grantee.ts'
 
-/** The ways to add the rules, the shortest first: as items of similar rules, and as rules of their own. */
+/**
+ * Returns alternative ways to add the rules to a role, shortest first: by extending similar existing rules, or by
+ * adding new rules.
+ */
 export function listRoleExtensions(role: IndexedRole, given: readonly GrantedRule[]): Change[][] {
   const isGenerated = hasGeneratorLayout(role)
   const rules = isGenerated ? sortLikeGenerator(given) : given
@@ -31,7 +34,10 @@ function appendRule(role: IndexedRole, rule: GrantedRule): Change {
   return { op: 'append', path: [...role.model.path, 'rules'], value: rule, ...(index !== undefined && { index }) }
 }
 
-/** A rule follows the first one for its resource or API group. In a template, it then shares the conditions of that rule. */
+/**
+ * Returns the index after the first rule for the same resource or API group. In a template, the new rule then shares
+ * that rule's conditions.
+ */
 function findPositionAfterNeighbor(role: IndexedRole, rule: GrantedRule): number | undefined {
   const [neighbor] = [...rulesOnResource(role, rule, true), ...rulesOnGroup(role.model, rule)]
   return neighbor && neighbor.index + 1
@@ -43,7 +49,10 @@ function findSortedPosition(role: IndexedRole, rule: GrantedRule): number | unde
   return hasGeneratorLayout(role) ? role.model.rules.filter(existing => sortKey(existing) <= key).length : undefined
 }
 
-/** Whether the rules and their lists are sorted, as controller-gen writes them. In a template, the position also decides the conditions. */
+/**
+ * Checks whether the rules and their lists are sorted, as controller-gen writes them. Templates are excluded, because a
+ * rule's position there also determines its conditions.
+ */
 const hasGeneratorLayout = ({ object, model: { rules } }: IndexedRole): boolean =>
   !isTemplateOutput(object) &&
   rules.length > 1 &&

@@ -1,4 +1,4 @@
-/** The user who lacks a permission in one namespace, and the roles that could give it. */
+/** Finds the roles that could be extended for a grantee: a user who lacks a permission in one namespace. */
 
 import type { PermissionChange } from '../../../api/diff.ts'
 import type { GrantedRule } from '../../../api/request.ts'
@@ -14,12 +14,15 @@ import type { RbacIndex } from '../rbac-index.ts'
 export interface Grantee {
   user: string
   groups: readonly string[]
-  /** "" for all. */
+  /** "" for all namespaces. */
   namespace: string
   index: RbacIndex
 }
 
-/** Returns the danger of giving rules to the user, and the changes that a title about them states. */
+/**
+ * Describes an edit that grants the rules: its security risk, and a predicate for the permission changes that its title
+ * already states.
+ */
 export type DescribeGrant = (
   rules: readonly GrantedRule[],
   namespace: string,
@@ -44,7 +47,7 @@ export function findApplicableRoles({ user, namespace, index }: Grantee): Indexe
   const roles = bindings
     .filter(binding => binding.namespace === '' || binding.namespace === namespace)
     .flatMap(binding => index.roleOf(binding).role ?? [])
-    .filter(role => !isOfKubernetes(role, index))
+    .filter(role => !isBuiltInRole(role, index))
   const sourcesOf = (role: IndexedRole) =>
     isAggregated(role) ? index.rulesOf(role).flatMap(({ from }) => from ?? []) : [role]
   return [...new Set(roles.flatMap(sourcesOf))].filter(role => !isAggregated(role))
@@ -53,11 +56,14 @@ export function findApplicableRoles({ user, namespace, index }: Grantee): Indexe
 const isAggregated = ({ model }: IndexedRole): boolean =>
   model.kind === 'ClusterRole' && model.aggregationRule !== undefined
 
-/** kube-apiserver restores its default roles at each start. Other roles can also have a name that starts with "system:". */
-const isOfKubernetes = (role: IndexedRole, { defaults }: RbacIndex): boolean =>
+/**
+ * Checks whether this is a default role, which kube-apiserver restores at each start. The prefix "system:" is not
+ * enough, because other roles use it too.
+ */
+const isBuiltInRole = (role: IndexedRole, { defaults }: RbacIndex): boolean =>
   defaults.has(role.title) || isStoredDefault(role)
 
-/** Whether a rule in this role reaches no one but the user. */
+/** Checks whether only this user gets the role's rules, including through aggregation. */
 export function isPrivateRole(role: IndexedRole, { user, index }: Grantee): boolean {
   if (findAggregationTarget(role.model) !== undefined) return false
   const collecting = index.roles.filter(
@@ -66,7 +72,10 @@ export function isPrivateRole(role: IndexedRole, { user, index }: Grantee): bool
   return [role, ...collecting].flatMap(index.bindingsOf).every(binding => bindsOnlyUser(user, binding))
 }
 
-/** The roles in which a rule grants only what it names: to this user, and in this namespace. */
+/**
+ * Returns the roles that are bound only to this user and only in this namespace, so that an added rule has no side
+ * effects.
+ */
 export const findExactRoles = (grantee: Grantee): IndexedRole[] =>
   findApplicableRoles(grantee).filter(role => {
     const bindings = grantee.index.bindingsOf(role)
@@ -85,9 +94,11 @@ export const rulesOnGroup = ({ rules }: AnyRole, { apiGroups = [] }: GrantedRule
   rules.filter(rule => rule.apiGroups.some(group => apiGroups.includes(group)))
 
 /**
- * The role that maintainers choose: the one with the most verbs on the resource. If none has it, one with the scope of the
- * error, and of those the one with the most rules. The edit goes into the role's source, so a role that is written with that
- * scope beats a role that only a patch gives it.
+ * Picks the role to which a maintainer would add the rule. The criteria, in order of precedence:
+ *   1. The most verbs on the resource, then the most verbs including its subresources.
+ *   2. A binding in the scope of the denied request.
+ *   3. A kind that no patch changes, because the edit goes into the role's source.
+ *   4. The most rules.
  */
 export function findBestRole(
   wanted: GrantedRule,
@@ -111,7 +122,7 @@ export const hasScopeOfError = (role: IndexedRole, { user, namespace, index }: G
   index.boundUser(user).some(({ binding }) => binding.namespace === namespace && index.roleOf(binding).role === role)
 
 /** Whether the user has a verb on the resource of a rule in all namespaces. */
-export const worksEverywhereOn = (wanted: GrantedRule, { user, index }: Grantee): boolean =>
+export const hasClusterWideAccessTo = (wanted: GrantedRule, { user, index }: Grantee): boolean =>
   index
     .boundUser(user)
     .flatMap(({ binding }) => (binding.namespace === '' ? index.grantedRules(binding) : []))

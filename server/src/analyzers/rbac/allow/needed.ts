@@ -9,8 +9,8 @@ import { findAdditionalPermission, listImpersonationPermissions } from '../evalu
 import type { RbacIndex } from '../rbac-index.ts'
 
 /**
- * The permissions that a request needs, and that its users lack. To write a role, these are the role's own permissions, because
- * the verb escalate would allow all.
+ * Returns the permissions that a request needs and that its sender or the impersonated user lacks. For a request that
+ * writes a role, it returns that role's permissions instead of the verb "escalate", which would allow everything.
  */
 export function findMissingPermissions(
   request: ApiRequest,

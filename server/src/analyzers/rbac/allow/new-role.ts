@@ -1,4 +1,4 @@
-/** A new role with its binding. */
+/** Builds the candidate edit that creates a role and its binding. */
 
 import type { GrantedRule } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
@@ -14,7 +14,10 @@ import { RBAC_GROUP } from '../names.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { bindsOnlyUser, type Grantee, subjectOfUser } from './grantee.ts'
 
-/** `what` are the rules in words, and `metadata` is what the role has in addition to its name. */
+/**
+ * Builds an edit that grants the rules through a new role and binding. `what` describes the rules in the title, and
+ * `metadata` is merged into the role's metadata.
+ */
 export function buildNewRoleCandidateEdit(
   rules: readonly GrantedRule[],
   what: string,
@@ -40,7 +43,9 @@ export function buildNewRoleCandidateEdit(
   const place = ['', FILES_NAMESPACE, subject.namespace].includes(namespace) ? '' : ` in ${namespace}`
   return {
     title: `Grant ${what} to ${formatSubjectName(subject)} (new ${kind}${place})`,
-    edits: [{ values, near: objectsOfUser(grantee, cluster), account: parseServiceAccountUser(user), items: rules }],
+    edits: [
+      { values, near: findInsertionNeighbors(grantee, cluster), account: parseServiceAccountUser(user), items: rules },
+    ],
   }
 }
 
@@ -50,8 +55,14 @@ export const listTakenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
     ...bindings.map(({ model }) => model.roleRef.name),
   ])
 
-/** The best neighbor comes first. A binding that also has other subjects may belong to another application, so it is the last. */
-function objectsOfUser({ user, groups, namespace, index }: Grantee, cluster: ManifestCluster): KubernetesObject[] {
+/**
+ * Returns the objects next to which the new role could be inserted, best first. A binding that also has other subjects
+ * may belong to another application, so it is only a fallback.
+ */
+function findInsertionNeighbors(
+  { user, groups, namespace, index }: Grantee,
+  cluster: ManifestCluster,
+): KubernetesObject[] {
   const teams = groups.filter(group => !impliedGroups(user).includes(group))
   const bindings = [...teams.flatMap(index.boundGroup), ...index.boundUser(user)].map(({ binding }) => binding)
   const exclusive = bindings.filter(binding => bindsOnlyUser(user, binding))

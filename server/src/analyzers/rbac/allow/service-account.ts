@@ -1,6 +1,6 @@
 /**
- * The edits for a service account. It is a program, and will send its request again for other objects and in other namespaces.
- * So it gets what it needs to go on working, in the role that it already has.
+ * Chooses the rules to add for a service account. Its workload will repeat the request for other objects and in other
+ * namespaces, so the rules are broader than the denied request, and go into a role that the account already has.
  */
 
 import type { ApiRequest, GrantedRule } from '../../../api/request.ts'
@@ -31,22 +31,28 @@ export interface Need {
   permission: RequestAttributes
 }
 
-/** The rules that a program needs, by the role that gets them; undefined is a new role. */
+/**
+ * Decides which of a service account's roles gets each missing permission, and returns the rules to add to each role.
+ * Roles that are shared with other subjects are not extended. Rules under the key undefined need a new role.
+ */
 export function assignRulesToRoles(
   needs: readonly Need[],
   grantee: Grantee,
 ): Map<IndexedRole | undefined, GrantedRule[]> {
-  const roles = findApplicableRoles(grantee).filter(role => isPrivateRole(role, grantee))
-  const byRole = groupBy(needs, ({ permission }) => chooseRole(permission, roles, grantee))
-  return new Map(
-    Array.from(byRole, ([role, roleNeeds]) => [
-      role,
-      joinGrantedRules(roleNeeds.flatMap(need => usualRules(need, role, grantee))),
-    ]),
-  )
+  const unsharedRoles = findApplicableRoles(grantee).filter(role => isPrivateRole(role, grantee))
+  const needsByRole = groupBy(needs, ({ permission }) => chooseRole(permission, unsharedRoles, grantee))
+  const rulesByRole = new Map<IndexedRole | undefined, GrantedRule[]>()
+  for (const [role, needsOfRole] of needsByRole) {
+    const rules = needsOfRole.flatMap(need => usualRules(need, role, grantee))
+    rulesByRole.set(role, joinGrantedRules(rules))
+  }
+  return rulesByRole
 }
 
-/** The Lease of an election is in one namespace, so a role for all namespaces only gets it if it has Leases already. */
+/**
+ * Picks the role to extend with a permission. A leader election Lease is in one namespace, so a cluster-wide role is
+ * picked for it only if that role already has a rule for Leases.
+ */
 function chooseRole(
   permission: RequestAttributes,
   roles: readonly IndexedRole[],
@@ -71,8 +77,8 @@ function usualRules(need: Need, role: IndexedRole | undefined, { index }: Grante
 }
 
 /**
- * An informer lists and then watches. The event recorder of client-go creates an Event, and patches it when it repeats. Its
- * leader election reads, creates and renews a Lease.
+ * Verbs that clients use together. An informer lists and then watches. The event recorder of client-go creates an
+ * Event, and patches it when it repeats. Leader election reads, creates and renews a Lease.
  */
 const VERBS_TOGETHER: readonly { resource?: string; verbs: readonly string[] }[] = [
   { verbs: ['list', 'watch'] },
@@ -95,16 +101,20 @@ function verbsThatBelongTogether({
 /** With these verbs, the name is an identity or a role to act with, and not one of many objects to work on. */
 const VERBS_ON_IDENTITIES = ['impersonate', 'bind', 'escalate', 'use', 'approve', 'sign', 'attest']
 
+/** Checks whether the new rule should be limited to the requested object with resourceNames. */
 function keepsName({ request, permission }: Need, role: IndexedRole | undefined): boolean {
   if (permission.resource === 'secrets' || VERBS_ON_IDENTITIES.includes(permission.verb)) return true
-  // To write a role, a program needs that role's rules as they are.
+  // To write a role, the service account needs exactly that role's rules.
   if (permission.resource !== request.resource) return true
   const rules = role ? rulesOnResource(role, toSingleRule(permission, false)) : []
   const withVerb = rules.filter(({ verbs }) => verbs.includes(permission.verb))
   return (withVerb.length > 0 ? withVerb : rules).some(({ resourceNames }) => resourceNames.length > 0)
 }
 
-/** A program that asks for all namespaces often has a setting for one. If a role shows that this was meant, that is the better repair. */
+/**
+ * Returns advice if a service account's cluster-wide request is already allowed in some namespaces. Applications often
+ * have a setting to watch one namespace, which is then a better fix than a wider role.
+ */
 export function adviseToLimitNamespaces(permission: RequestAttributes, { user, index }: Grantee): string | undefined {
   if (permission.namespace !== '' || !permission.resourceRequest || !parseServiceAccountUser(user)) return undefined
   if (isClusterScopedItem(toPolicyRule(toSingleRule(permission, false)), permission.resource)) return undefined

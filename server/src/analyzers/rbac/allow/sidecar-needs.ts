@@ -1,4 +1,7 @@
-/** A sidecar that got a 403 would get the next one right after the edit, so it gets all that it lacks at once. */
+/**
+ * Collects all permissions that a known sidecar lacks. If an edit granted only the denied request, the sidecar would
+ * fail with the next 403.
+ */
 
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/normalize.ts'
@@ -10,13 +13,16 @@ import type { Grantee } from './grantee.ts'
 import type { Need } from './service-account.ts'
 
 export interface SidecarNeeds {
-  /** The requested permissions and the further ones, each in the scope in which the sidecar needs it. */
+  /** The requested and the additional permissions, each in the scope in which the sidecar needs it. */
   needs: Need[]
-  /** Sentences that say why there are further ones. */
+  /** Explains to the user why additional permissions are granted. */
   reason: string
 }
 
-/** Returns undefined unless a sidecar needs one of the requested permissions, and lacks others too. */
+/**
+ * Extends the requested permissions with the other permissions that the same sidecar lacks. Returns undefined if no
+ * sidecar needs a requested permission, or if it lacks nothing else.
+ */
 export function findSidecarNeeds(
   requested: readonly Need[],
   { user, index }: Grantee,

@@ -86,7 +86,10 @@ function listItemsOfMisspelledGroup(list: RuleResources, version: Minor): Mistak
   )
 }
 
-/** Like the quick fix, a move takes along all items that belong in the same group. A new name also applies to subresources. */
+/**
+ * Builds the correction for one rule: a move to another API group, or a renamed resource. As in the quick fix, a move
+ * includes all items that belong in the same group. A rename also applies to subresources.
+ */
 function correctRule(
   cause: MistakenItem & { indexed: IndexedRole },
   mistakes: readonly MistakenItem[],

@@ -12,7 +12,10 @@ import type { DescribeGrant, Grantee } from './grantee.ts'
 const RECREATE =
   'The binding must be recreated, because roleRef cannot be changed. Delete it before you apply the edit, or use "kubectl auth reconcile".'
 
-/** The binding must be named after an unbound role that allows the request. It repeats another binding, so nothing is lost. */
+/**
+ * Returns edits that change a binding's roleRef to an unbound role that allows the request. The binding must be named
+ * after that role, and must duplicate another binding, so that no permission is lost.
+ */
 export function buildRoleRefCandidateEdits(
   permission: RequestAttributes,
   { user, index }: Grantee,
@@ -22,7 +25,9 @@ export function buildRoleRefCandidateEdits(
     .boundUser(user)
     .map(({ binding }) => binding)
     .filter(({ namespace }) => ['', permission.namespace].includes(namespace))
-  const copies = bindings.filter(binding => bindings.some(otherBinding => repeats(binding, otherBinding, index)))
+  const copies = bindings.filter(binding =>
+    bindings.some(otherBinding => isDuplicateBinding(binding, otherBinding, index)),
+  )
   if (copies.length === 0) return []
   return findUnboundRoles(permission, index, false).flatMap(({ role }) =>
     copies
@@ -48,7 +53,7 @@ const listsOf = ({ apiGroups, resources, resourceNames, nonResourceURLs, verbs }
   verbs: [...verbs],
 })
 
-const repeats = (binding: IndexedBinding, otherBinding: IndexedBinding, index: RbacIndex): boolean =>
+const isDuplicateBinding = (binding: IndexedBinding, otherBinding: IndexedBinding, index: RbacIndex): boolean =>
   binding.title !== otherBinding.title &&
   binding.namespace === otherBinding.namespace &&
   index.roleOf(binding).title === index.roleOf(otherBinding).title &&

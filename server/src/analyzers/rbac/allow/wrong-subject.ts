@@ -1,4 +1,7 @@
-/** A binding that was meant for a service account, and names it with another namespace or kind, or as "default". */
+/**
+ * Corrects bindings that were meant for a service account, but whose subject has the wrong namespace, the wrong kind,
+ * or the name "default".
+ */
 
 import type { PermissionChange } from '../../../api/diff.ts'
 import { listAnd } from '../../../base/wording.ts'
@@ -17,7 +20,10 @@ import type { RbacIndex } from '../rbac-index.ts'
 import type { Grantee } from './grantee.ts'
 import { objectsOfAccount } from './new-role.ts'
 
-/** Corrects the bindings for a namesake that does not exist, or for an unused "default", if the user needs one of their roles. */
+/**
+ * Returns an edit that changes mistaken subjects to the user's service account, if one of their bindings grants the
+ * permission. A mistaken subject is a User or a nonexistent account with the same name, or an unused "default" account.
+ */
 export function buildSubjectCandidateEdits(
   permission: RequestAttributes,
   { user, index }: Grantee,

@@ -16,7 +16,7 @@ export interface KnownAnnotation {
   /** The objects that it belongs on, in words. */
   belongs: string
   value?: ValueSyntax
-  /** Without this annotation on the same object it has no effect. */
+  /** The key of another annotation that must be on the same object for this annotation to have an effect. */
   needs?: string
   /** Wrong keys that are often used instead. */
   mistaken?: readonly string[]

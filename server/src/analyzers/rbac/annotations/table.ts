@@ -294,7 +294,7 @@ export const findKnownAnnotation = (key: string): KnownAnnotation | undefined =>
 /** Whether service accounts are the only RBAC objects on which it has an effect. */
 export const isOnlyForAccounts = ({ on }: KnownAnnotation): boolean => on.length === 1 && on[0] === 'ServiceAccount'
 
-/** By the wrong key that is often used instead. */
+/** Maps a common wrong key to the intended annotation. */
 export const MISTAKEN: ReadonlyMap<string, KnownAnnotation> = new Map(
   KNOWN_ANNOTATIONS.flatMap(known => (known.mistaken ?? []).map(key => [key, known] as const)),
 )

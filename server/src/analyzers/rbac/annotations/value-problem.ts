@@ -80,7 +80,7 @@ function optionsProblem(text: string, { of }: Of<'options'>): ValueProblem | und
     suggestion === undefined
       ? `a list of ${formatShortList(Object.keys(of), unquoted)}`
       : joinShortList(values?.map(value => optionOf(suggestion, value)) ?? [], 'or', unquoted)
-  const right = options.map(option => (isOption(option, of) ? option : mendedOption(option, of)))
+  const right = options.map(option => (isOption(option, of) ? option : correctOption(option, of)))
   return { takes, odd, ...(right.every(option => option !== undefined) && { better: right.join(',') }) }
 }
 
@@ -90,7 +90,7 @@ const isOption = (option: string, of: Of<'options'>['of']): boolean =>
   Object.entries(of).some(([name, values]) => values.some(value => optionOf(name, value) === option))
 
 /** The option with the correct case: the name as defined, the value in lowercase. */
-function mendedOption(option: string, of: Of<'options'>['of']): string | undefined {
+function correctOption(option: string, of: Of<'options'>['of']): string | undefined {
   const [written = '', value = ''] = option.split('=').map(part => part.trim())
   const name = sameWord(written, Object.keys(of))
   const right = name && of[name]?.find(known => known === value.toLowerCase())

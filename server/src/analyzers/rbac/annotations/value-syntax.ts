@@ -2,7 +2,10 @@
 export type ValueSyntax =
   | { type: 'choice'; of: readonly string[] }
   | { type: 'integer'; least?: number; most?: number }
-  /** Several of the words, with a separator. `gone` has former words and those of another tool. */
+  /**
+   * A delimited list of values from `of`. `gone` maps obsolete values, and values of another tool, to their
+   * replacements.
+   */
   | { type: 'list'; of: readonly string[]; separator: ',' | ';'; gone?: Readonly<Record<string, string>> }
   /** Name=value, separated by commas; spaces are ignored. */
   | { type: 'options'; of: Readonly<Record<string, readonly string[]>> }

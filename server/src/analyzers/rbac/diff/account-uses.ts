@@ -1,6 +1,7 @@
 /**
- * The pods of a workload have the permissions of its account, and so has anyone who reads a Secret with its token. So a
- * change can grant something without touching a role or a binding.
+ * Finds workloads and token Secrets that start to use a service account. A workload's pods have the account's
+ * permissions, and so does anyone who reads its token Secret. So a change can grant access without touching a role or a
+ * binding.
  */
 
 import { distinctBy } from '../../../base/distinct-by.ts'
@@ -14,17 +15,17 @@ import type { Compared, DiffDraft } from '../../diff.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import type { Grant } from './grants.ts'
 
-/** A workload or Secret that has an account which it did not have. */
+/** A workload or token Secret that did not use this service account before the change. */
 export interface NewAccountUse {
   use: AccountUse
-  /** The account that the same workload had. undefined for a further workload, and for a Secret. */
+  /** The workload's previous account. undefined for an added workload, and for a Secret. */
   earlierAccount: string | undefined
   suspect: Suspect
 }
 
 export interface AccountChanges {
   newUses: NewAccountUse[]
-  /** The new holder of each account that is renamed together with its workloads, by its old one. */
+  /** Maps the old holder name to the new one, for each account that is renamed together with its workloads. */
   renamedHolders: ReadonlyMap<string, string>
 }
 
@@ -36,8 +37,9 @@ export const holderOfAccount = ({ namespace, account }: Pick<AccountUse, 'namesp
 const identityOf = ({ object, namespace, name }: AccountUse): string => `${object.kind} ${namespace}/${name}`
 
 /**
- * Pairs the workloads and token Secrets of both versions. A workload that replaces one with its account and images
- * is not new. One that gets a token for the first time is.
+ * Finds new uses of service accounts, and renamed accounts, by pairing the workloads and token Secrets of both
+ * versions. A workload that replaces another workload with the same account and images is not a new use. A workload
+ * that gets a token for the first time is a new use.
  */
 export function findAccountChanges(compared: Compared, indexes: Versions<RbacIndex>, grants: Grants): AccountChanges {
   const uses = mapVersions(version => distinctUses(listAccountUses(compared[version].context.cluster)))
@@ -48,12 +50,12 @@ export function findAccountChanges(compared: Compared, indexes: Versions<RbacInd
     changed.before.filter(({ name, hasToken }) => name !== '' && hasToken).map(use => [identityOf(use), use]),
   )
   const earlierWorkload = (use: AccountUse) => (use.type === 'Workload' ? earlierUses.get(identityOf(use)) : undefined)
-  const toggled = changed.after.filter(use => {
+  const withChangedAccount = changed.after.filter(use => {
     const earlier = earlierWorkload(use)
     return earlier && currentHolderOf(earlier) !== holderOfAccount(use)
   })
   const kept = new Set(changed.after.map(earlierWorkload))
-  // Under another name, a Secret can have other readers.
+  // A renamed Secret counts as new, because it can have different readers.
   const replaceable = changed.before.filter(
     use => !kept.has(use) && (use.type === 'Workload' || renamedHolders.has(holderOfAccount(use))),
   )
@@ -63,7 +65,7 @@ export function findAccountChanges(compared: Compared, indexes: Versions<RbacInd
     replaceable,
     use => `${use.type} ${currentHolderOf(use)} ${use.hasToken} ${serializeImages(use)}`,
   )
-  const newUses = [...toggled, ...further].map(
+  const newUses = [...withChangedAccount, ...further].map(
     (use): NewAccountUse => ({
       use,
       earlierAccount: earlierWorkload(use)?.account,
@@ -75,11 +77,11 @@ export function findAccountChanges(compared: Compared, indexes: Versions<RbacInd
 
 const keyOfUse = (use: AccountUse): string => `${identityOf(use)} ${use.account} ${use.hasToken}`
 
-/** Objects whose name the server generates or a template fills in are all different. */
+/** Removes duplicates. Objects with a generated or templated name are never duplicates. */
 const distinctUses = (uses: readonly AccountUse[]): AccountUse[] =>
   distinctBy(uses, use => (use.name === '' || hasPlaceholder(use.name) ? use : keyOfUse(use)))
 
-/** The uses that are left if each of the others cancels one with the same key. */
+/** Returns the multiset difference `uses` minus `others`, compared by key. */
 function withoutCounterparts(
   uses: readonly AccountUse[],
   others: readonly AccountUse[],
@@ -90,8 +92,9 @@ function withoutCounterparts(
 }
 
 /**
- * An account is renamed if nothing names it any more, and one of its workloads now has a new account of the same
- * namespace. That workload has kept its name or its images.
+ * Detects renamed service accounts, and maps each old holder name to the new one. An account counts as renamed if
+ * nothing refers to it any more, and one of its workloads now uses a new account in the same namespace. Workloads are
+ * matched by name, then by images.
  */
 function findRenamedHolders(
   uses: Versions<readonly AccountUse[]>,
@@ -133,8 +136,9 @@ const listDeclaredHolders = ({ serviceAccounts }: RbacIndex): Set<string> =>
   new Set(serviceAccounts.map(({ namespace, model }) => holderOfAccount({ namespace, account: model.metadata.name })))
 
 /**
- * The new uses of accounts that can have bindings which no file shows. For a further workload, a gap alone is no reason,
- * or one remote chart would stop every new workload of its cluster.
+ * Returns a "not compared" entry for each new use of an account that may have bindings outside the files. For an added
+ * workload, a gap (an unread source) alone is not enough. Otherwise one remote chart would block every new workload in
+ * its cluster.
  */
 export function findAccountGaps(
   newUses: readonly NewAccountUse[],

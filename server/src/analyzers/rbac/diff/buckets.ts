@@ -1,4 +1,7 @@
-/** The label-permission webhook limits writes to the buckets that annotations allow. It only knows users by name, not their groups. */
+/**
+ * Compares the buckets that users can write in two versions. The label-permission webhook limits writes to the buckets
+ * (label values) that role annotations allow. It matches users only by name, and ignores their groups.
+ */
 import type { GrantedRule } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import type { Suspect, Version } from '../../../objects/changes.ts'
@@ -29,6 +32,7 @@ export interface BucketGrant {
   suspects: [Suspect, ...Suspect[]]
 }
 
+/** Returns the bucket patterns that the grants' role annotations allow, per namespace and guarded resource. */
 export function listBucketGrants(
   grants: readonly Grant[],
   version: Version,
@@ -67,7 +71,10 @@ const patternsIn = (bucketGrants: readonly BucketGrant[], namespace: string, res
   ),
 ]
 
-/** The buckets of a single permission; undefined if the webhook does not limit it, or not alike for all members or resources. */
+/**
+ * Returns the bucket patterns to which the webhook limits a single permission. Returns undefined if it does not limit
+ * the permission, or if the limit can differ between a group's members or between resources.
+ */
 export function bucketsOfPermission(
   single: GrantedRule,
   { holder, namespace }: Grant,
@@ -82,7 +89,7 @@ export function bucketsOfPermission(
   return new Set(patternLists.map(String)).size === 1 ? patternLists[0] : undefined
 }
 
-/** One version of a user: the roles, also those of its groups, and the patterns. */
+/** A user's grants (including those of its groups) and bucket patterns in one version. */
 interface Writer {
   grants: readonly Grant[]
   bucketGrants: readonly BucketGrant[]
@@ -90,7 +97,10 @@ interface Writer {
   wantedBuckets: readonly { write: GuardedWrite; rule: GrantedRule }[]
 }
 
-/** The buckets that only `writer` can write, without those that `bucketsOfPermission` shows with a changed permission. */
+/**
+ * Finds the buckets that `writer` can write and `otherWriter` cannot. Omits buckets that `bucketsOfPermission` already
+ * reports with a changed permission.
+ */
 export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group }: BucketNames) =>
   writer.bucketGrants.flatMap(({ holder, resource, patterns, suspects, ...bucketGrant }) =>
     writer.grants.flatMap(grant => {
@@ -120,6 +130,7 @@ export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group 
     }),
   )
 
+/** Returns a single-verb rule for each write on the resource that the grant allows. */
 const writesOf = (grant: Grant, group: string, resource: string) =>
   grant.given.rules.flatMap(effective => {
     const { resourceNames } = effective.rule

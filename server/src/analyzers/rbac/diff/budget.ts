@@ -1,15 +1,15 @@
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import type { Suspect } from '../../../objects/changes.ts'
 
-/** The work that is left for the permissions of one cluster. Rules, subjects and workloads multiply. */
+/** Limits the work of one cluster's permission diff, which grows with the product of rules, subjects and workloads. */
 export interface Budget {
-  /** Takes steps for the comparison of a place. false if they are not left. */
+  /** Deducts the steps. If too few are left, returns false and records `place` as skipped. */
   spend(steps: number, place: () => Suspect | undefined): boolean
   /** The first place that was not compared. */
   exhaustedAt(): Suspect | undefined
 }
 
-/** The steps for one permission. Its comparison with a rule of the other version is one more. */
+/** The cost per permission, in steps. Each comparison with a rule of the other version costs one more step. */
 export const STEPS = { breakDown: 40, list: 10 } as const
 
 export function createBudget(): Budget {

@@ -1,6 +1,7 @@
 /**
- * The permissions that one version grants a holder, and the other does not. Rules are broken down and compared as in the
- * escalation check of kube-apiserver, so a wildcard is only covered by a wildcard.
+ * Computes the permissions that a holder (a user, group or default role) has in one version but not in the other. Rules
+ * are split into single permissions and compared as in the escalation check of kube-apiserver, so a wildcard is only
+ * covered by a wildcard.
  */
 
 import type { GrantedRule } from '../../../api/request.ts'
@@ -26,15 +27,15 @@ import { describeNewDanger, serializeHolderTraits } from './new-dangers.ts'
 import { findUncoveredPermissions, listAllowedNames } from './single-permissions.ts'
 import { hasAllEntries, serializeBindingUnknowns, serializeRuleUnknowns } from './unknown-values.ts'
 
-/** What one holder has in one version. */
+/** One holder's grants in one version. */
 export interface Holder {
   version: Version
   index: RbacIndex
   directGrants: readonly Grant[]
-  /** Also through its groups. */
+  /** The direct grants, and the grants of the holder's groups. */
   grants: readonly Grant[]
   bucketGrants: readonly BucketGrant[]
-  /** What is not listed in a namespace: it is meant to gain it, or another entry implies it. */
+  /** The rules to omit from the diff in a namespace, because the gain is intended or another entry implies it. */
   leftOut(namespace: string): readonly PolicyRule[]
   wantedBuckets: ReturnType<typeof findMissingBuckets>
 }
@@ -52,18 +53,18 @@ interface Part extends Permission {
 
 export type HeldPart = Part & { grant: Grant; buckets: string[] | undefined; suspects?: Suspect[] }
 
-/** What the holders of one cluster share. */
+/** State that is shared by the comparisons of all holders in one cluster. */
 export interface SharedWork {
   names: BucketNames
   budget: Budget
-  /** The results of `breakDown`, by all that they depend on. */
+  /** Caches the results of `breakDown`, keyed by all its inputs. */
   brokenDownRules: Map<string, Permission[]>
   numberOf(rule: PolicyRule): number
 }
 
 const TOO_MANY = `permissions that are not compared, because the changed rules of the role grant more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
 
-/** The permissions of the holder's own roles that these grants of the other version lack. */
+/** Returns the permissions of the holder's direct grants that `otherGrants`, from the other version, do not cover. */
 export function listGrantedParts(holder: Holder, otherGrants: readonly Grant[], shared: SharedWork): HeldPart[] {
   const othersIn = indexGrantsByNamespace(otherGrants)
   // Until kube-apiserver restarts, a replaced default role has only the rules in the files.
@@ -110,7 +111,7 @@ function ruleKeysOf(grant: Grant): ReadonlySet<string> {
   return keys
 }
 
-/** Whether one of the roles has exactly the rule with this key. */
+/** Returns a cached predicate: whether any of the grants has a rule with the given key. */
 const ruleFinderOf = memoizeByObject((grants: readonly Grant[]) =>
   memoize((key: string) => grants.some(grant => ruleKeysOf(grant).has(key))),
 )
@@ -124,7 +125,10 @@ export function listMissingRules(others: readonly Grant[], grant: Grant): Effect
 const isTemplated = ({ from }: EffectiveRule, { given, bound }: Grant): boolean =>
   [from ?? given.role, bound?.binding].some(source => source && canDifferFromText(source.object))
 
-/** The permissions of one rule that the others lack. A rule is only broken down once for all holders that are alike. */
+/**
+ * Returns the permissions of one rule that `others` do not cover, or [] if the budget is exhausted. The result is
+ * cached across holders with the same inputs.
+ */
 function partsOf(
   effective: EffectiveRule,
   grant: Grant,
@@ -147,16 +151,19 @@ function partsOf(
     brokenDownRules.set(key, joinIfMany(breakDown(effective.rule, rules, grant, holder), shared.names))
   const permissions = brokenDownRules.get(key) ?? []
   if (!budget.spend(permissions.length * STEPS.list, place)) return []
-  // What is granted now is certain, but a role that no file shows may still grant what is lost.
+  // A gain is certain, but a lost permission may still be granted by a role outside the files.
   const unknown = holder.version === 'before' ? others.flatMap(describeGrantGaps) : []
   const dependsOn = [...new Set([isTemplated(effective, grant) ? FILLED_IN.on : [], condition, unknown].flat())]
   return permissions.map(permission => ({ ...permission, effective, dependsOn }))
 }
 
-/** Only these rules can make another one dangerous: impersonating a group needs a user. */
+/** Only impersonation rules affect another rule's danger: impersonating a group also requires impersonating a user. */
 const canImpersonate = ({ verbs }: PolicyRule): boolean => verbs.includes('impersonate') || verbs.includes('*')
 
-/** The rules that can cover this one. One placeholder only covers another if they are written alike. */
+/**
+ * Returns the rules of `others` that may cover `effective`. A placeholder only covers a placeholder with the same
+ * source text.
+ */
 function listCoveringRules(others: readonly Grant[], effective: EffectiveRule, { given }: Grant): PolicyRule[] {
   const unknowns = serializeRuleUnknowns(effective, given)
   if (unknowns === '') return rulesOfGrants(others)
@@ -167,6 +174,10 @@ function listCoveringRules(others: readonly Grant[], effective: EffectiveRule, {
   )
 }
 
+/**
+ * Splits a rule into the single permissions that `rules` do not cover. A gained permission gets its danger, and a lost
+ * permission gets the resource names that remain allowed.
+ */
 function breakDown(
   policyRule: PolicyRule,
   rules: Record<'other' | 'leftOut', readonly PolicyRule[]>,
@@ -181,7 +192,10 @@ function breakDown(
   )
 }
 
-/** Joins the permissions of a very large rule before each holder gets them. Those that can have buckets stay apart. */
+/**
+ * Merges the permissions of a very large rule once, before they are copied for each holder. Permissions that can have
+ * buckets are not merged.
+ */
 function joinIfMany(permissions: Permission[], names: BucketNames): Permission[] {
   if (permissions.length <= INPUT_LIMITS.comparedPermissions) return permissions
   const groups = groupBy(permissions, ({ rule, danger, keptFor }) => JSON.stringify([rule.apiGroups, danger, keptFor]))
@@ -192,7 +206,10 @@ function joinIfMany(permissions: Permission[], names: BucketNames): Permission[]
   })
 }
 
-/** A role that only had unknown entries can get unknown rules. */
+/**
+ * The key distinguishes a role with only unknown list entries from a role with wholly unknown rules, because a change
+ * can turn the first into the second.
+ */
 const keyOfIncompleteRole = ({ title, role }: GrantedRole): string =>
   `${title} ${role !== undefined && hasAllEntries(role)}`
 
@@ -201,7 +218,7 @@ const incompleteRoleKeys = memoizeByObject(
     new Set(grants.flatMap(({ given }) => (given.complete ? [] : keyOfIncompleteRole(given)))),
 )
 
-/** A role whose rules are unknown, if the other version does not grant it as one. */
+/** Returns stand-in parts for a role with unknown rules, unless the other version grants the same incomplete role. */
 function partsOfUnknownRole(grant: Grant, others: readonly Grant[], holder: Holder): Part[] {
   const { role } = grant.given
   if (incompleteRoleKeys(others).has(keyOfIncompleteRole(grant.given))) return []
@@ -219,13 +236,19 @@ function createUnknownPart(reason: string, { version }: Holder, others: readonly
 const allowsEverything = ({ verbs, apiGroups, resources, resourceNames }: PolicyRule): boolean =>
   [verbs, apiGroups, resources].every(entries => entries.includes('*')) && resourceNames.length === 0
 
-/** Whether these grants grant a part, or its unknown role. They are those that count in its namespace. */
+/**
+ * Checks whether the grants include the part's permission or, for a stand-in part, its role. `grants` must already be
+ * filtered to the part's namespace.
+ */
 export function isPartGranted({ rule, grant }: HeldPart, grants: readonly Grant[]): boolean {
   if (rule.verbs?.length === 0) return grants.some(({ given }) => given.title === grant.given.title)
   return findUncoveredPermissions(toPolicyRule(rule), grant.namespace, rulesOfGrants(grants)).length === 0
 }
 
-/** A new subject or binding causes all that its role grants. A label can make a role a part of another one. */
+/**
+ * Lists the fields whose change may have caused a grant: the binding's subject and roleRef, the rule, and the labels
+ * and aggregationRule that control aggregation.
+ */
 export function listGrantSuspects(
   { given, bound, condition }: Grant,
   effective: EffectiveRule | undefined,

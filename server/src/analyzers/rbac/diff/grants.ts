@@ -1,4 +1,4 @@
-/** Who has which rules, for comparing two versions. */
+/** Collects the roles of each holder (a user, group or default role), so that two versions can be compared. */
 
 import type { PermissionChange } from '../../../api/diff.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
@@ -27,11 +27,14 @@ export interface Grant {
   bound: MatchedSubject | undefined
   /** The files replace this default role, and kube-apiserver adds these rules again when it starts. */
   isRestored?: boolean
-  /** What decides whether the holder has it at all. */
+  /** The unknown fact on which the grant depends, as text for a message. */
   condition?: string
 }
 
-/** By holder. */
+/**
+ * Returns all grants, keyed by holder. They come from the bindings in the files, the default bindings, and the roles
+ * view, edit and admin, which count as holders themselves.
+ */
 export function groupGrantsByHolder(index: RbacIndex): ReadonlyMap<string, Grant[]> {
   const bound = index.bindings.flatMap(binding => {
     const { namespace, model } = binding
@@ -63,7 +66,10 @@ export const holderOfRole = (name: string): string => `ClusterRole ${name}`
 
 const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate'
 
-/** Files cannot take rules from a default role for good (k8s.io/component-helpers, auth/rbac/reconciliation). */
+/**
+ * Returns an extra grant with the built-in rules if the files replace a default role, because kube-apiserver restores
+ * them at startup (k8s.io/component-helpers, auth/rbac/reconciliation).
+ */
 function restoredGrant(grant: Grant, index: RbacIndex): Grant[] {
   const { role, title } = grant.given
   const defaultRole = role && index.defaults.get(title)
@@ -72,11 +78,11 @@ function restoredGrant(grant: Grant, index: RbacIndex): Grant[] {
   return [{ ...grant, given, isRestored: true }]
 }
 
-/** Whether what is bound in one namespace, or in all, counts in this one. */
+/** Checks whether a grant is cluster-wide or in the given namespace. */
 export const appliesInNamespace = (bound: { namespace: string }, namespace: string): boolean =>
   bound.namespace === '' || bound.namespace === namespace
 
-/** Finds the grants that count in a namespace, in their order, without reading those of other namespaces. */
+/** Returns a cached lookup of the grants that apply in a namespace, in their original order. */
 export function indexGrantsByNamespace(grants: readonly Grant[]): (namespace: string) => readonly Grant[] {
   const byNamespace = groupBy([...grants.entries()], ([, { namespace }]) => namespace)
   return memoize(namespace =>
@@ -94,7 +100,7 @@ export function describeGrantGaps({ given, bound, condition }: Grant): string[] 
   return hasGap ? [`the rules of ${given.title}, ${formatUnknownRole(given)}`] : []
 }
 
-/** Leaves out each grant that grants the same role in the same namespace as an earlier one, and is as certain. */
+/** Removes duplicate grants, which have the same role, namespace and unknown values. */
 export const distinctGrants = memoizeByObject((grants: readonly Grant[]): Grant[] => {
   const numberOf = createNumbering()
   return distinctBy(grants, grant => {
@@ -105,13 +111,16 @@ export const distinctGrants = memoizeByObject((grants: readonly Grant[]): Grant[
   })
 })
 
-/** Numbers objects for a key. Titles are for people, and two roles can have the same one. */
+/**
+ * Returns a function that assigns each object a unique number, for use in keys. Titles do not work, because two roles
+ * can have the same title.
+ */
 export function createNumbering(): (object: object | undefined) => number {
   let count = 0
   return memoize(() => count++)
 }
 
-/** Without repetitions. */
+/** Returns the rules of all grants, without duplicates. */
 export const rulesOfGrants = memoizeByObject((grants: readonly Grant[]): PolicyRule[] => {
   const lists = new Set(grants.map(({ given }) => given.rules))
   return distinctRoleRules([...lists].flatMap(list => list.map(({ rule }) => rule)))
@@ -123,7 +132,7 @@ export function subjectOfHolder(holder: string): PermissionChange['subject'] {
   const name = nameOfHolder(holder)
   if (holder.startsWith('Group ')) return { kind: 'Group', name }
   if (holder === holderOfRole(name)) return { kind: 'ClusterRole', name }
-  // The namespace can be that of the files, or one that a template fills in, so it is not validated.
+  // The namespace is not validated, because it can be FILES_NAMESPACE or a template placeholder.
   const [, namespace, account] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name) ?? []
   return namespace && account ? { kind: 'ServiceAccount', name: account, namespace } : { kind: 'User', name }
 }

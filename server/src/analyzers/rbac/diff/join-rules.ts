@@ -4,7 +4,10 @@ import type { RuleList } from '../model.ts'
 
 const LISTS: readonly RuleList[] = ['verbs', 'resourceNames', 'resources', 'nonResourceURLs']
 
-/** Fewer rules that grant exactly the same: two are joined if they differ in only one list. API groups stay apart. */
+/**
+ * Merges rules that differ in only one list, without changing the permissions. Rules for different API groups are not
+ * merged.
+ */
 export const joinGrantedRules = (rules: readonly GrantedRule[]): GrantedRule[] => LISTS.reduce(joinList, [...rules])
 
 function joinList(rules: GrantedRule[], list: RuleList): GrantedRule[] {

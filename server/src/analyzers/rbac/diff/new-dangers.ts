@@ -26,7 +26,7 @@ export interface Recipient extends Pick<Grant, 'holder' | 'namespace'> {
 
 const ALL_USERS_DANGER: Danger = { text: 'do this with the token of any pod', isForAllUsers: true }
 
-/** What deleting these resources in the whole cluster destroys, after "can". */
+/** Destructive cluster-wide deletions. Each text follows "can" in a message. */
 const DELETIONS = [
   { resource: 'namespaces', text: 'delete any namespace with everything in it' },
   { resource: 'nodes', text: 'remove any node from the cluster' },
@@ -79,7 +79,10 @@ function isOwnAccount({ account }: Escalation, { holder, namespace }: Recipient)
 
 const effectOf = ({ effect, what, target = '' }: Escalation): string => effect ?? `${what} ${target}`
 
-/** Whether an earlier rule had the effect that this escalation of `rule` has, for at least the same objects. */
+/**
+ * Checks whether the recipient's earlier rules already allowed an escalation with the same effect, on at least the same
+ * objects.
+ */
 function hadEffect(escalation: Escalation, rule: PolicyRule, { earlierRules, namespace, index }: Recipient): boolean {
   const needsListing = canListObjects(rule, escalation)
   const candidates = earlierRules.filter(earlier => coversNames(earlier, rule, escalation))
@@ -89,7 +92,10 @@ function hadEffect(escalation: Escalation, rule: PolicyRule, { earlierRules, nam
   )
 }
 
-/** A rule with resourceNames never covers one without. It covers other names only if any object has the whole effect. */
+/**
+ * Checks whether an earlier rule's resourceNames cover those of a new rule. A rule with names never covers a rule
+ * without names. It covers different names only if access to any single object is enough for the escalation.
+ */
 function coversNames({ resourceNames: earlier }: PolicyRule, { resourceNames }: PolicyRule, row: Escalation): boolean {
   if (earlier.length === 0) return true
   if (resourceNames.length === 0) return false
@@ -114,7 +120,10 @@ function describeNewDeletion(rule: PolicyRule, { namespace, earlierRules }: Reci
   return deletion && { text: deletion.text }
 }
 
-/** Custom resources and named objects are often meant for everyone. */
+/**
+ * Returns a danger if a built-in resource is granted to all authenticated users or all service accounts. Custom
+ * resources and named objects are exempt, because they are often meant for everyone.
+ */
 function describeGrantToAllUsers(rule: PolicyRule, { holder }: Recipient): Danger | undefined {
   const who = EVERYBODY.get(holder)
   const isAllUsers = who === 'authenticated' || who === 'accounts'

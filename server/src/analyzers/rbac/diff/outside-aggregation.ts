@@ -1,4 +1,4 @@
-/** A ClusterRole with an aggregation label gives its rules to a role that can be outside of the files. */
+/** Models ClusterRoles that are aggregated into a role outside the files. */
 
 import { groupBy } from '../../../base/group-by.ts'
 import { mapVersions, VERSIONS, type Versions } from '../../../objects/changes.ts'
@@ -8,8 +8,9 @@ import type { RbacIndex } from '../rbac-index.ts'
 import { type Grant, holderOfRole } from './grants.ts'
 
 /**
- * The grants of the unknown roles that select labels which no known role selects, by holder. Any label can be selected,
- * so this is a heuristic: by convention, the key of such a label has the word "aggregate".
+ * Returns conditional grants for aggregation labels that no known role selects. Each such label gets a synthetic
+ * holder, "ClusterRole that selects KEY=VALUE". Any label can be selected, so this uses a heuristic: by convention, the
+ * label's key contains "aggregate".
  */
 export function groupOutsideGrants(indexes: Versions<RbacIndex>): Versions<ReadonlyMap<string, Grant[]>> {
   const selectors = VERSIONS.flatMap(version => listSelectors(indexes[version]))

@@ -1,4 +1,4 @@
-/** The permissions that each subject gains and loses, and the lines that cause it. */
+/** Computes the permissions that each subject gains and loses, and the lines that cause each change. */
 
 import type { PermissionChange } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -93,6 +93,10 @@ export function* diffPermissions(compared: Compared): Task<DiffDraft> {
   }
 }
 
+/**
+ * Returns the gains and losses of every holder whose grants changed. Omits the permissions that the requests in
+ * `compared.except` need, because these gains are intended.
+ */
 function* changesOfHolders(comparison: Comparison, compared: Compared): Task<Entry[]> {
   const { indexes, grants } = comparison
   const holders = new Set([...grants.after.keys(), ...grants.before.keys()])
@@ -116,7 +120,10 @@ function* changesOfHolders(comparison: Comparison, compared: Compared): Task<Ent
   })
 }
 
-/** edit includes view, and admin includes edit. So a change is only listed for the weakest of them that it concerns. */
+/**
+ * Returns the rules that changed in the next weaker default role. admin includes edit, and edit includes view, so a
+ * change is listed only for the weakest affected role.
+ */
 function changedInWeakerRole(holder: string, version: Version, { grants }: Comparison): PolicyRule[] {
   const weaker = USER_FACING_ROLES.find(({ name }) => holderOfRole(name) === holder)?.weaker
   if (weaker === undefined) return []
@@ -131,12 +138,20 @@ function changesOfAccountUse(newUse: NewAccountUse, comparison: Comparison): Ent
   const subject = { kind: use.type, name: use.name, namespace: use.namespace }
   const accounts = { before: earlierAccount ?? '', after: use.account }
   const entries =
-    earlierAccount === undefined ? gainsOfFurtherUse(newUse, comparison) : changesOfToggle(newUse, accounts, comparison)
+    earlierAccount === undefined
+      ? listGainsOfAddedUse(newUse, comparison)
+      : diffAccountChange(newUse, accounts, comparison)
   return entries.map(entry => ({ ...entry, subject, accounts, owner: use.object }))
 }
 
-/** A workload with another account gains and loses what the two accounts differ in. */
-function changesOfToggle({ use, suspect }: NewAccountUse, accounts: Versions<string>, comparison: Comparison): Entry[] {
+/**
+ * Returns the gains and losses of a workload that changed its service account: the difference between the two accounts.
+ */
+function diffAccountChange(
+  { use, suspect }: NewAccountUse,
+  accounts: Versions<string>,
+  comparison: Comparison,
+): Entry[] {
   const versions = mapVersions(version => {
     const name = holderOfAccount({ namespace: use.namespace, account: accounts[version] })
     return holderIn(version, comparison.renamedHolders.get(name) ?? name, comparison)
@@ -145,10 +160,10 @@ function changesOfToggle({ use, suspect }: NewAccountUse, accounts: Versions<str
 }
 
 /**
- * A further workload or a token Secret gains the dangers that its account already had. New dangers of the
- * account are listed for the account.
+ * Returns the gains of an added workload or token Secret: the dangerous permissions that its account already had. New
+ * dangers are listed under the account instead.
  */
-function gainsOfFurtherUse({ use, suspect }: NewAccountUse, comparison: Comparison): Entry[] {
+function listGainsOfAddedUse({ use, suspect }: NewAccountUse, comparison: Comparison): Entry[] {
   const { before, after } = mapVersions(version => holderIn(version, holderOfAccount(use), comparison))
   const earlierIn = indexGrantsByNamespace(before.grants)
   const dangerous = listGrantedParts({ ...after, directGrants: after.grants }, [], comparison).filter(
@@ -182,7 +197,10 @@ function holderIn(version: Version, name: string, { indexes, grants, names }: Co
   }
 }
 
-/** `suspects` come before those of each part. */
+/**
+ * Compares a holder's two versions in both directions. As causes, `suspects` take precedence over each part's own
+ * suspects.
+ */
 function gainsAndLosses(holders: Versions<Holder>, comparison: Comparison, suspects: readonly Suspect[] = []): Entry[] {
   return (['after', 'before'] as const).flatMap(version => {
     const [holder, otherHolder] = [holders[version], holders[otherVersion(version)]]
@@ -194,7 +212,7 @@ function gainsAndLosses(holders: Versions<Holder>, comparison: Comparison, suspe
   })
 }
 
-/** What a holder gains or loses is in its own grants, and most holders of a large cluster keep theirs. */
+/** A quick check that skips holders whose direct grants are unchanged, which are most holders in a large cluster. */
 const isSameGrants = (before: readonly Grant[] = [], after: readonly Grant[] = []): boolean =>
   before.length === after.length && before.every((grant, i) => isSameGrant(grant, after[i] as Grant))
 
@@ -207,7 +225,7 @@ function isSameGrant(a: Grant, b: Grant): boolean {
   return hasSameObjects && hasSameRules && a.given.complete === b.given.complete
 }
 
-/** Finds the cause of each part, and joins the parts that have the same one. */
+/** Converts parts to diff entries: finds the cause of each part, and merges parts with the same cause. */
 function toEntries(
   parts: readonly HeldPart[],
   version: Version,

@@ -1,4 +1,4 @@
-/** Rules with one verb, and one resource or URL. */
+/** Compares and rates single permissions: rules with one verb, and one resource or URL. */
 
 import type { GrantedRule } from '../../../api/request.ts'
 import { findResourceInGroup, isBuiltInGroup, joinSubresource, resourcesNamed } from '../../../kubernetes/resources.ts'
@@ -23,7 +23,7 @@ import { createNameLimiter } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
-/** What a rule grants in a namespace ("" for all), and none of the others does. */
+/** Returns the single permissions that `rule` grants in a namespace ("" for all) and that `others` do not cover. */
 export const findUncoveredPermissions = (
   rule: PolicyRule,
   namespace: string,
@@ -35,7 +35,7 @@ export const findUncoveredPermissions = (
       return !others.some(otherRule => roleRuleAllows(otherRule, request) === true)
     })
     .map(permission => toSingleRule(permission, rule.resourceNames.length > 0))
-    .filter(grantedRule => canBeAsked(toPolicyRule(grantedRule), namespace))
+    .filter(grantedRule => canMatchRequest(toPolicyRule(grantedRule), namespace))
 
 const withoutRepeatedEntries = (rule: PolicyRule): GrantedRule => ({
   verbs: [...new Set(rule.verbs)],
@@ -52,8 +52,11 @@ export function toSingleRule(request: RequestAttributes, isNamed: boolean): Gran
   return { apiGroups: [apiGroup], resources, ...(isNamed && { resourceNames: [name] }), verbs: [verb] }
 }
 
-/** A RoleBinding grants no URLs and no nodes. A rule with several groups also names each resource in groups that lack it. */
-function canBeAsked(rule: PolicyRule, namespace: string): boolean {
+/**
+ * Checks whether a single permission can match a real request. A RoleBinding cannot grant URLs or cluster-scoped
+ * resources such as nodes, and a rule with several API groups yields group and resource pairs that do not exist.
+ */
+function canMatchRequest(rule: PolicyRule, namespace: string): boolean {
   const [[group = ''], [item], [verb = '']] = [rule.apiGroups, rule.resources, rule.verbs]
   if (item === undefined) return namespace === ''
   const isElsewhere =
@@ -67,8 +70,8 @@ function canBeAsked(rule: PolicyRule, namespace: string): boolean {
 }
 
 /**
- * What it lets its holder do, if it is in the table of escalations, or may be. `holder`: "User alice". `held`: all its
- * rules.
+ * Returns the danger of a single permission that matches, or may match, the escalation table, or whose holder is
+ * anonymous. `holder` has the form "User alice", and `held` returns all its rules.
  */
 export function describeDanger(
   single: GrantedRule,
@@ -112,7 +115,7 @@ export const bindsUnknownRole = (rule: PolicyRule, namespace: string, index: Rba
       rule.resourceNames.some(name => !index.resolve({ kind, name }, namespace).complete),
   )
 
-/** The names for which some rules allow a permission that is for all names. */
+/** Returns the resourceNames for which `rules` allow a permission that is not itself limited to names. */
 export function listAllowedNames(rules: readonly PolicyRule[], single: GrantedRule): string[] {
   const named =
     single.resources && !single.resourceNames ? rules.filter(({ resourceNames }) => resourceNames.length > 0) : []

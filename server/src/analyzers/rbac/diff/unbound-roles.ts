@@ -6,7 +6,10 @@ import type { IndexedRole } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import type { Grant } from './grants.ts'
 
-/** The note for changed roles that no one has, which a reviewer still has to see. `holdings` are those of the new version. */
+/**
+ * Returns a note that lists changed roles without a binding, which a reviewer should still see. `grants` are from the
+ * new version.
+ */
 export function noteUnboundRoles(
   { before, after }: Versions<RbacIndex>,
   grants: ReadonlyMap<string, Grant[]>,

@@ -1,4 +1,7 @@
-/** All placeholders look alike in a model. Only their text tells "${ROLE:=view}" from "${ROLE:=cluster-admin}". */
+/**
+ * Builds comparison keys from the source text of placeholders. The model represents all placeholders alike, so only the
+ * source distinguishes "${ROLE:=view}" from "${ROLE:=cluster-admin}".
+ */
 
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../../objects/object.ts'
@@ -10,7 +13,10 @@ import type { EffectiveRule } from '../aggregate.ts'
 import { type IndexedRole, type RuleList, ruleItemPath } from '../model.ts'
 import type { GrantedRole, MatchedSubject } from '../rbac-index.ts'
 
-/** The values with placeholders that decide who gets which role, as they are written. "" if there are none. */
+/**
+ * Returns the source text of the placeholder values in a binding's roleRef, subject and namespace; "" if there are
+ * none.
+ */
 export const serializeBindingUnknowns = memoizeByObject(({ binding, subject }: MatchedSubject): string => {
   const { roleRef, metadata } = binding.model
   return serializeUnknowns(binding.object, [
@@ -25,7 +31,7 @@ export const serializeBindingUnknowns = memoizeByObject(({ binding, subject }: M
 
 const LISTS: readonly RuleList[] = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs']
 
-/** The same for the entries of a rule of this role. */
+/** Returns the source text of the placeholder values in a rule's lists; "" if there are none. */
 export function serializeRuleUnknowns(effective: EffectiveRule, given: GrantedRole): string {
   const role = effective.from ?? given.role
   return role ? unknownsOfRule(effective.rule)(role.object) : ''

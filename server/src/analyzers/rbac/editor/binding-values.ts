@@ -55,11 +55,13 @@ function subjectValues(key: unknown, subject: Subject, asked: EditedBinding): Va
   if (key === 'apiGroup') return [{ value: subject.kind === 'ServiceAccount' ? '' : RBAC_GROUP }]
   if (key === 'namespace') return namespacesFor(subject, asked)
   if (key !== 'name') return []
-  return subject.kind === 'ServiceAccount' ? accounts(subject, asked) : people(subject, asked)
+  return subject.kind === 'ServiceAccount'
+    ? suggestServiceAccounts(subject, asked)
+    : suggestUsersOrGroups(subject, asked)
 }
 
 /** Users or groups that other bindings name, and those defined by Kubernetes. */
-function people({ kind }: Subject, { index }: EditedBinding): ValueSuggestion[] {
+function suggestUsersOrGroups({ kind }: Subject, { index }: EditedBinding): ValueSuggestion[] {
   const isGroup = kind === 'Group'
   const bound = index.bindings.flatMap(({ model, title }) =>
     model.subjects.filter(subject => subject.kind === kind).map(({ name }) => ({ value: name, detail: title })),
@@ -67,21 +69,34 @@ function people({ kind }: Subject, { index }: EditedBinding): ValueSuggestion[] 
   return [...bound, ...(isGroup ? userGroupSuggestions() : userSuggestions())]
 }
 
-/** Service accounts in the subject's namespace, if it is set, followed by those that other bindings name. */
-function accounts({ namespace }: Subject, { binding, index, isWhole, context }: EditedBinding): ValueSuggestion[] {
-  const isFit = (accountNamespace: string) => !isWhole(namespace) || accountNamespace === namespace
+/**
+ * Suggests names for a ServiceAccount subject: the accounts that the files define, the accounts that bindings name, and
+ * "default". If the subject already has a namespace, only accounts in that namespace are suggested.
+ */
+function suggestServiceAccounts(
+  subject: Subject,
+  { binding, index, isWhole, context }: EditedBinding,
+): ValueSuggestion[] {
+  const hasNamespace = isWhole(subject.namespace)
+  const matchesNamespace = (namespace: string) => !hasNamespace || namespace === subject.namespace
   const definedAccounts = index.serviceAccounts
-    .filter(serviceAccount => isFit(serviceAccount.namespace))
+    .filter(({ namespace }) => matchesNamespace(namespace))
     .map(serviceAccount => accountOf(serviceAccount, index, context))
-  const bound = index.bindings.flatMap(otherBinding =>
+  const boundAccounts = index.bindings.flatMap(otherBinding =>
     otherBinding.model.subjects
-      .filter(({ kind, namespace: of }) => kind === 'ServiceAccount' && isFit(of || otherBinding.namespace))
+      .filter(
+        ({ kind, namespace }) => kind === 'ServiceAccount' && matchesNamespace(namespace || otherBinding.namespace),
+      )
       .map(({ name }) => ({ value: name, detail: otherBinding.title })),
   )
-  const home = isWhole(namespace) ? namespace : namespaceOfRbacObject(binding)
-  const usual = { value: 'default', detail: home === '' ? 'in every namespace' : `ServiceAccount ${home}/default` }
-  return [...definedAccounts, ...bound, usual]
+  const defaultAccount = suggestDefaultAccount(hasNamespace ? subject.namespace : namespaceOfRbacObject(binding))
+  return [...definedAccounts, ...boundAccounts, defaultAccount]
 }
+
+const suggestDefaultAccount = (namespace: string): ValueSuggestion => ({
+  value: 'default',
+  detail: namespace === '' ? 'in every namespace' : `ServiceAccount ${namespace}/default`,
+})
 
 function accountOf(
   { model, title, namespace }: LocatedObject,

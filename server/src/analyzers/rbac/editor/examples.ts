@@ -30,7 +30,7 @@ export function listRbacExampleRequests(object: KubernetesObject, context: Check
   if (isRoleModel(model)) {
     const role = { ...placed, model }
     const [binding] = index.bindingsOf(role)
-    const who = binding ? whoOf(binding.model) : undefined
+    const who = binding ? findFirstSender(binding.model) : undefined
     const rules = index.rulesOf(role).map(({ rule }) => rule)
     const names = resolveBucketNames(context.bucketPermission)
     const entries = readBucketAnnotation(object, names.annotation)?.entries ?? []
@@ -46,7 +46,7 @@ export function listRbacExampleRequests(object: KubernetesObject, context: Check
   }
   if (!isBindingModel(model)) return []
   const rules = index.grantedRules({ ...placed, model }).map(({ rule }) => rule)
-  return requestsFor(rules, whoOf(model), placed.namespace)
+  return requestsFor(rules, findFirstSender(model), placed.namespace)
 }
 
 const requestsFor = (rules: readonly PolicyRule[], who: Sender | undefined, namespace: string): ApiRequest[] =>
@@ -71,7 +71,7 @@ function narrowToGuardedWrite(
 /** The webhook fails for deletecollection, whatever the bucket is. */
 const WRITES_WITH_BUCKET: readonly string[] = ['create', 'update', 'patch', 'delete']
 
-/** With the label of a bucket that the annotation allows. */
+/** Adds a bucket label that the role's annotation allows, if the request is a guarded write. */
 function withBucket(request: ApiRequest, entries: readonly BucketEntry[], names: BucketNames): ApiRequest {
   const { apiGroup, resource = '', verb } = request
   const entry = entries.find(
@@ -84,7 +84,7 @@ function withBucket(request: ApiRequest, entries: readonly BucketEntry[], names:
 
 const NAMELESS_VERBS: readonly string[] = ['list', 'watch', 'create', 'deletecollection']
 
-/** A request that the rule matches; undefined if a template leaves the requested object open. */
+/** Builds an example request that the rule matches; undefined if the rule has no concrete verb, resource or name. */
 function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiRequest | undefined {
   const verb = chooseVerb(rule)
   if (verb === undefined) return undefined
@@ -108,7 +108,7 @@ function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiReques
   }
 }
 
-/** A rule with resourceNames only matches requests that have a name. */
+/** Picks the example's verb. For a rule with resourceNames, it prefers a verb whose requests have a name. */
 function chooseVerb({ verbs, resourceNames }: PolicyRule): string | undefined {
   const candidates = [...verbs.filter(isPlain), ...(verbs.includes('*') ? ['get'] : [])]
   const withName = resourceNames.length > 0 ? candidates.find(verb => !NAMELESS_VERBS.includes(verb)) : undefined
@@ -140,8 +140,8 @@ function chooseResource({ apiGroups, resources }: PolicyRule): { group: string; 
 
 const isPlain = (text: string): boolean => text !== '*' && !text.includes('*') && !hasPlaceholder(text)
 
-/** The identity of the first subject that a request can have. */
-function whoOf(binding: AnyBinding): Sender | undefined {
+/** Returns the user and groups of the binding's first subject that has a concrete name. */
+function findFirstSender(binding: AnyBinding): Sender | undefined {
   for (const subject of binding.subjects) {
     const who = subjectAsUser(subject, binding)
     if (who) return who

@@ -56,7 +56,7 @@ export function rbacHover(object: KubernetesObject, spot: Omit<Spot, 'span'>, co
   return serviceAccountHover(placed.title, user, getDeployedRbacIndex(object, context), context.deployed !== undefined)
 }
 
-/** The role's own place in the index, which the index's functions expect. */
+/** Returns the index's instance of the role, which the index's functions expect. */
 const indexed = (role: LocatedObject<AnyRole>, index: RbacIndex): LocatedObject<AnyRole> =>
   index.role(role.namespace, role.model.metadata.name) ?? role
 
@@ -109,7 +109,10 @@ function ruleValueHover(
     case 'apiGroups':
       return apiGroupHover(text, version, ROLE_FORM)
     case 'resources':
-      return joinParagraphs(resourceHover(text, rule.apiGroups, ROLE_FORM, version), formatLost(text, rule, role))
+      return joinParagraphs(
+        resourceHover(text, rule.apiGroups, ROLE_FORM, version),
+        formatClusterScopeWarning(text, rule, role),
+      )
     case 'nonResourceURLs':
       return urlHover(text, version)
     default:
@@ -121,8 +124,11 @@ const LISTS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceU
 
 const isList = (list: string): list is (typeof LISTS)[number] => LISTS.some(listName => listName === list)
 
-/** A Role only covers namespaced resources, and get, update, patch and delete of its own namespace. */
-function formatLost(item: string, rule: PolicyRule, role: AnyRole): string | undefined {
+/**
+ * Returns a warning for a cluster-scoped resource in a Role. "namespaces" is exempt, because a Role can grant get,
+ * update, patch and delete on its own namespace.
+ */
+function formatClusterScopeWarning(item: string, rule: PolicyRule, role: AnyRole): string | undefined {
   return role.kind === 'Role' && withoutSubresource(item) !== 'namespaces' && isClusterScopedItem(rule, item)
     ? 'Cluster-scoped, so a Role cannot grant it. Use a ClusterRole and a ClusterRoleBinding.'
     : undefined

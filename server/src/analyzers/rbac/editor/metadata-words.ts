@@ -15,7 +15,7 @@ import { readUnguardedRbac } from './read-one.ts'
 
 /** Suggests labels and annotations that affect permissions. */
 export const suggestRbacMetadataKeys: Editing['keys'] = (object, { path, mark }, context) =>
-  wordsAt(object, path, context)
+  suggestKeysAt(object, path, context)
     .filter(({ key }) => isWhole(key, mark))
     .map(suggestion => ({ ...suggestion, values: suggestion.values.filter(value => isWhole(value, mark)) }))
 
@@ -28,8 +28,8 @@ export const suggestRbacMetadataValues: Editing['values'] = (object, cursor, con
 
 const isWhole = (text: string, mark: string): boolean => !text.includes(mark) && !hasPlaceholder(text)
 
-/** `path` is the path of a key or of its value. */
-function wordsAt(object: KubernetesObject, path: Path, context: CheckContext): KeySuggestion[] {
+/** Returns the label or annotation keys to suggest at `path`, which is the path of a key or of its value. */
+function suggestKeysAt(object: KubernetesObject, path: Path, context: CheckContext): KeySuggestion[] {
   const relativePath = path.slice(object.path.length)
   const [first, second] = relativePath
   const list = relativePath.length === 3 && first === 'metadata' ? second : undefined

@@ -4,7 +4,7 @@ import { indexDeployedRbac } from '../deployed-index.ts'
 import { listKnownBuckets } from '../sdewan/editor/known-buckets.ts'
 import { resolveBucketNames } from '../sdewan/names.ts'
 
-/** What bindings name. Service accounts are users in a request. */
+/** Suggests the users, groups or namespaces that appear in bindings. Service accounts are suggested as user names. */
 export const suggestRbacRequestNames: Editing['requestNames'] = (part, { deployed }) =>
   (deployed?.().memo(indexDeployedRbac).bindings ?? []).flatMap(({ model, namespace }) => {
     if (part === 'Namespace') return namespace

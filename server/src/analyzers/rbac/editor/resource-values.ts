@@ -16,8 +16,8 @@ import { resolveBucketNames } from '../sdewan/names.ts'
 import type { EditedRule } from './edited-rule.ts'
 
 /**
- * The resources in the groups of the rule, each followed by its subresources; known custom resources;
- * names that only authorizers use; wildcards.
+ * Suggests values for a rule's `resources`, in this order: the resources of its API groups with their subresources,
+ * known custom resources, virtual resources that only authorizers use, and wildcards.
  */
 export function suggestRoleResources(asked: EditedRule): ValueSuggestion[] {
   const { rule, role, isWhole, context } = asked
@@ -57,7 +57,7 @@ const grantedIn = (group: string, { index, isWhole }: EditedRule): SuggestedValu
       .map(value => ({ value, detail: `in ${title}` })),
   )
 
-/** Names without a variable part; in a Role, only namespaced ones. */
+/** Returns a group's virtual resources that have a fixed name. A Role only gets the namespaced resources. */
 const virtualIn = (group: string, { kind }: AnyRole, version: Minor): SuggestedValue[] =>
   virtualResources
     .filter(resource => resource.group === group && !resource.resource.includes('<'))

@@ -40,7 +40,10 @@ export function suggestRoleRuleValues(list: string, asked: EditedRule): ValueSug
   }
 }
 
-/** Groups with the rule's resources; the core group; groups in this role and in others; groups that the version serves. */
+/**
+ * Suggests API groups, in this order: groups that contain the rule's resources, the core group, groups used in this
+ * role and in other roles, groups that the version serves, "*", and known third-party groups.
+ */
 function groupValues({ rule, role, index, isWhole, context }: EditedRule): ValueSuggestion[] {
   const { version } = context
   const haveIt = resourcesByGroup(rule.resources.filter(isWhole), context)
@@ -53,7 +56,7 @@ function groupValues({ rule, role, index, isWhole, context }: EditedRule): Value
   )
 }
 
-/** Groups that have some of the resources, with these resources. */
+/** Maps each API group to the given resources that it contains. */
 function resourcesByGroup(
   resources: readonly string[],
   { version, bucketPermission }: CheckContext,

@@ -24,7 +24,7 @@ export function subjectHover(
     return permissionsHover(
       title,
       formatGroupMembers(name),
-      known(collectGrants(undefined, [name], index), hasDeployed),
+      filterUnknownRoles(collectGrants(undefined, [name], index), hasDeployed),
     )
   if (kind !== 'ServiceAccount')
     return permissionsHover(title, formatWellKnownUser(name), grantsOfUser(name, index, hasDeployed))
@@ -32,15 +32,18 @@ export function subjectHover(
   return user === undefined ? undefined : serviceAccountHover(title, user, index, hasDeployed)
 }
 
-/** The same for a service account's own object. */
+/** Returns the hover for a service account: its user name and its permissions. */
 export const serviceAccountHover = (title: string, user: string, index: RbacIndex, hasDeployed: boolean): string =>
   permissionsHover(title, `In requests it is the user ${inlineCode(user)}.`, grantsOfUser(user, index, hasDeployed))
 
 const grantsOfUser = (user: string, index: RbacIndex, hasDeployed: boolean): Granted =>
-  known(collectGrants(user, impliedGroups(user), index), hasDeployed)
+  filterUnknownRoles(collectGrants(user, impliedGroups(user), index), hasDeployed)
 
-/** If a document is checked alone, the contents of other files are unknown. */
-const known = ({ unknown, ...granted }: Granted, hasDeployed: boolean): Granted => ({
+/**
+ * Filters the roles to report as unknown. None are reported if a document is checked alone, because other files may
+ * define them.
+ */
+const filterUnknownRoles = ({ unknown, ...granted }: Granted, hasDeployed: boolean): Granted => ({
   ...granted,
   unknown: hasDeployed ? unknown.filter(({ given }) => !given.complete) : [],
 })

@@ -13,7 +13,10 @@ import { resolveBucketNames, suggestPlural } from '../sdewan/names.ts'
 import { formatRoleRule, formatSubject } from '../words.ts'
 import { readUnguardedRbac } from './read-one.ts'
 
-/** Prefers what other objects contribute, because the reader cannot see that in this one. */
+/**
+ * Returns a one-line summary of an object. It prefers facts from related objects, such as a role's bindings, which the
+ * reader cannot see here.
+ */
 export const summarizeRbacObject: Editing['summary'] = (object, context) => {
   const model = readUnguardedRbac(object, context)
   if (!model) {
@@ -54,7 +57,10 @@ function accountSummary(account: ServiceAccount, index: RbacIndex): string | und
   )
 }
 
-/** A name from a template, or the same name in another namespace, can still mean the object once it is deployed. */
+/**
+ * Returns "No bindings", unless a reference may resolve to the object after deployment: a templated name, or a name
+ * that ends with the object's name.
+ */
 const unbound = ({ metadata }: AnyRole | ServiceAccount, named: readonly { name: string }[]): string | undefined =>
   named.some(({ name }) => name.endsWith(metadata.name) || hasPlaceholder(name)) ? undefined : 'No bindings'
 

@@ -5,9 +5,9 @@ const object = (kind: string, name: string, rest: string, metadata = ''): string
 kind: ${kind}
 metadata:
   name: ${name}
-${setIn(metadata)}${rest}`
+${indentLines(metadata)}${rest}`
 
-const setIn = (lines: string): string => lines.replaceAll(/^(?=.)/gm, '  ')
+const indentLines = (lines: string): string => lines.replaceAll(/^(?=.)/gm, '  ')
 
 const NAMESPACE = `namespace: \${2:shop}
 `

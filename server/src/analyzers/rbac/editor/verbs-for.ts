@@ -12,15 +12,15 @@ export function listSupportedVerbs(rule: PolicyRule, isWhole: (text: string) => 
   const usual = verbsOfRequestKind('resource')
   const resources = rule.resources.filter(isWhole)
   const groups = [...new Set(rule.apiGroups)].filter(group => group === '*' || isKnownGroup(group))
-  const verbLists = resources.map(resource => supported(resource, groups, version))
+  const verbLists = resources.map(resource => listVerbsOfResource(resource, groups, version))
   const known = new Set(verbLists.flat())
   const isOpen = verbLists.every(verbs => verbs.length === 0)
-  const special = [...known].filter(verb => !usual.includes(verb) && verb !== OLD)
+  const special = [...known].filter(verb => !usual.includes(verb) && verb !== OBSOLETE_VERB)
   return [...usual.filter(verb => isOpen || known.has(verb)), ...special, '*']
 }
 
 /** A former verb, whose URLs no longer exist. */
-const OLD = 'proxy'
+const OBSOLETE_VERB = 'proxy'
 
 export const requestKindOfRoleRule = ({ nonResourceURLs }: PolicyRule): RequestKind =>
   nonResourceURLs.length > 0 ? 'url' : 'resource'
@@ -36,8 +36,10 @@ export function formatSpecialVerb(verb: string): string | undefined {
   return `${escapeMarkdown(what)}.${of}${since === undefined ? '' : ` Kubernetes ${since} and later.`}`
 }
 
-/** Special verbs of the resources: bind and escalate on roles, impersonate on users, and similar. */
-const supported = (name: string, apiGroups: readonly string[], version: Minor): string[] =>
+/**
+ * Returns the verbs that a resource supports, including special verbs such as bind on roles and impersonate on users.
+ */
+const listVerbsOfResource = (name: string, apiGroups: readonly string[], version: Minor): string[] =>
   groupsWithResource(name, apiGroups).flatMap(group => {
     const definition = lookUpResource(group, name)
     const servedVerbs = definition ? (definition.subresource ?? definition.resource).verbs : []

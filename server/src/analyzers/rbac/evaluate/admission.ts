@@ -3,7 +3,10 @@ import type { RequestBody } from '../../../api/request.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { resourceOfKind } from '../../../request/resource-words.ts'
 
-/** CertificateApproval, which is on by default, requires one of these: for the signer, or for all of its domain. */
+/**
+ * Returns the permissions of which CertificateApproval (enabled by default) requires at least one: approve for the
+ * signer, or for its whole domain.
+ */
 export function listSignerPermissions(
   request: RequestAttributes,
   signerName = '',
@@ -12,7 +15,10 @@ export function listSignerPermissions(
   return signerName === '' ? [asked] : [asked, { ...asked, name: `${signerName.split('/')[0]}/*` }]
 }
 
-/** OwnerReferencesPermissionEnforcement requires all of these to set the owners. A new object needs no delete. */
+/**
+ * Returns the permissions that OwnerReferencesPermissionEnforcement requires to set ownerReferences. A create request
+ * does not need "delete".
+ */
 export function listOwnerPermissions(
   request: RequestAttributes,
   { name = request.name, ownerReferences = [] }: RequestBody,

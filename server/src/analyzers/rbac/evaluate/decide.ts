@@ -19,8 +19,8 @@ import type { BindingResult, DefaultGrant, ListResult, NearRule, RbacDecision, U
 export const MASTERS = 'system:masters'
 
 /**
- * The decision of RBAC: all ClusterRoleBindings, then the RoleBindings in the request's namespace. Near misses are
- * searched only if nothing allows the request.
+ * Decides a request as the RBAC authorizer does: with all ClusterRoleBindings, then the RoleBindings in the request's
+ * namespace. Near misses are searched only if nothing allows the request.
  */
 export function authorize(request: RequestAttributes, index: RbacIndex): RbacDecision {
   const none = { bindings: [], outside: [], forOthers: () => [], unbound: [] }
@@ -45,8 +45,8 @@ export function evaluateBindings(request: RequestAttributes, index: RbacIndex): 
 }
 
 /**
- * What every cluster grants with its own bindings, to one user or all, and for one request or all. kube-apiserver restores
- * these bindings when it starts, whatever the files contain.
+ * Lists the grants of the default bindings, optionally filtered by user (`who`) and by the request that they allow.
+ * kube-apiserver restores these bindings at startup, whatever the files contain.
  */
 export function listDefaultGrants(
   index: RbacIndex,
@@ -67,6 +67,10 @@ export function listDefaultGrants(
 
 type EvaluateBinding = (binding: IndexedBinding, subject: Subject | undefined) => BindingResult
 
+/**
+ * Finds likely causes of a denial: the user's bindings in other namespaces, bindings for other subjects, and unbound
+ * roles.
+ */
 function nearMisses(
   request: RequestAttributes,
   index: RbacIndex,
@@ -117,7 +121,7 @@ export function findUnboundRoles(request: RequestAttributes, index: RbacIndex, i
 
 type BindingOutcome = Pick<BindingResult, 'given' | 'answer' | 'rule' | 'nearest'>
 
-/** Whether the role of a binding allows the request. Each role is evaluated once, however many bindings grant it. */
+/** Returns a function that checks whether a binding's role allows the request. Results are cached per role. */
 export function createRoleEvaluator(
   request: RequestAttributes,
   index: RbacIndex,
@@ -148,14 +152,14 @@ function createBindingEvaluator(request: RequestAttributes, index: RbacIndex): E
   return (binding, subject) => {
     const { answer, ...asked } = evaluateRole(binding)
     const scope = matchBindingNamespace(binding, request)
-    const isSure = scope === true && subject !== undefined && !isOpen(subject)
+    const isSure = scope === true && subject !== undefined && !isTemplatedSubject(subject)
     return { ...asked, binding, subject, scope, answer: answer === true && !isSure ? IF_FILLED_IN : answer }
   }
 }
 
 /**
- * Operators add rules for their own resources to admin, edit and view. Unless the files have such rules for the group, these
- * roles are incomplete for the request.
+ * Marks admin, edit or view as incomplete for a custom resource request, because operators add rules for their
+ * resources to these roles. The role stays complete if the files already add rules for that API group.
  */
 function grantedFor(request: RequestAttributes, given: GrantedRole): GrantedRole {
   if (!given.defaultModel || !canOperatorsExtendRole(given.defaultModel, request)) return given
@@ -163,7 +167,7 @@ function grantedFor(request: RequestAttributes, given: GrantedRole): GrantedRole
   return isExtended ? given : { ...given, complete: false }
 }
 
-const isOpen = ({ name, kind, namespace }: Subject): boolean =>
+const isTemplatedSubject = ({ name, kind, namespace }: Subject): boolean =>
   hasPlaceholder(name) || hasPlaceholder(kind) || hasPlaceholder(namespace)
 
 function firstAllowing(
@@ -206,7 +210,7 @@ export function matchBindingNamespace({ namespace, model, object }: IndexedBindi
 
 const orderOf = ({ order }: RbacIndex, { binding }: BindingResult): number => order.get(binding) ?? 0
 
-/** The rule that fails because of only one list, with that list; of several, the most informative one. */
+/** Finds the most informative rule that fails on exactly one list, and returns it with that list. */
 function nearestRule(rules: readonly EffectiveRule[], request: RequestAttributes): NearRule | undefined {
   let best: (NearRule & { rank: number }) | undefined
   for (const effective of rules) {
@@ -219,6 +223,6 @@ function nearestRule(rules: readonly EffectiveRule[], request: RequestAttributes
 
 /** A wrong verb on the right resource is more informative than the right verb on another resource. */
 function rankOf({ list, cause }: ListResult): number {
-  const isTelling = cause.type !== 'plain' ? 4 : 0
-  return isTelling + { resourceNames: 3, verbs: 2, nonResourceURLs: 1, apiGroups: 1, resources: 0 }[list]
+  const specificCauseBonus = cause.type !== 'plain' ? 4 : 0
+  return specificCauseBonus + { resourceNames: 3, verbs: 2, nonResourceURLs: 1, apiGroups: 1, resources: 0 }[list]
 }

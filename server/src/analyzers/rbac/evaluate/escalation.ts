@@ -17,7 +17,7 @@ import { evaluateBindings, listDefaultGrants, MASTERS } from './decide.ts'
 import { type RoleRef, resolveGrantedRules } from './granted.ts'
 import type { BindingResult } from './results.ts'
 
-/** Why a write is not certain to pass. */
+/** The result for a write that escalation prevention rejects, or may reject. */
 export interface Escalation {
   /** The permissions that the object grants and that the user lacks, or may lack. */
   missing: RequestAttributes[]
@@ -32,7 +32,10 @@ export interface Escalation {
 /** Whether the user has a permission, or what that depends on. */
 type Held = boolean | string[]
 
-/** The permission to grant more than one has. Without a roleRef, it is that for all ClusterRoles. */
+/**
+ * Returns the permission that bypasses the check: escalate for a role, bind for a binding. Without a roleRef, it is
+ * bind on all ClusterRoles.
+ */
 export function escalationBypassPermission(request: RequestAttributes, roleRef?: RoleRef): RequestAttributes {
   if (findBodyCheck(request) === 'role') return { ...request, verb: 'escalate' }
   const resource = roleRef?.kind === 'Role' ? 'roles' : 'clusterroles'
@@ -46,16 +49,19 @@ export const createWrittenObjectTest =
     model.metadata.name === name &&
     namespace === request.namespace
 
-/** 'unknown' if neither the request nor the files say what the object grants. */
+/**
+ * Checks whether the user has every permission that the written role or binding grants, or can bypass the check.
+ * Returns 'unknown' if neither the request nor the files show the object's rules.
+ */
 export function checkEscalation(
   request: RequestAttributes,
   body: RequestBody,
   index: RbacIndex,
 ): Escalation | 'passes' | 'unknown' {
-  // Only an error leaves the namespace of a Role or RoleBinding open.
+  // The namespace of a Role or RoleBinding is unknown only if the request was parsed from an error message.
   const isAnywhere = request.namespace === '' && !request.resource.startsWith('cluster')
   const isWritten = createWrittenObjectTest(request, body)
-  // What is changed exists, and what is created is only in the index if it is stored.
+  // The written object is known to exist only if the request modifies it, or if it was read from a live cluster.
   const mayBeNew = (located: LocatedObject) => !body.change && !located.object.isStored && isWritten(located)
   const roleRef = body.roleRef ?? index.bindings.find(isWritten)?.model.roleRef
   const holds = (permission: RequestAttributes) => holdsPermission(permission, index, mayBeNew, isAnywhere)
@@ -90,7 +96,10 @@ export function checkEscalation(
 const TOO_MANY = `permissions that are not compared, because the role grants more than ${INPUT_LIMITS.listedPermissions}`
 const UNNAMED = 'the role of the binding, which the error does not name'
 
-/** No list has this name. A rule for the name "" allows requests without a name, but does not cover a rule for all names. */
+/**
+ * A sentinel that matches no resourceNames entry. "" does not work: a rule for the name "" allows requests without a
+ * name, but does not cover a rule for all names.
+ */
 export const EVERY_NAME = '\0'
 
 const reasonsOf = (held: Held): string[] => (Array.isArray(held) ? held : [])
@@ -101,7 +110,10 @@ const isTemplated = ({ verb, apiGroup, resource, subresource, name, path }: Requ
 const bindsSomeRole = (bypass: RequestAttributes, index: RbacIndex): boolean =>
   evaluateBindings(bypass, index).some(({ given }) => given.rules.some(({ rule }) => rule.verbs.includes('bind')))
 
-/** BreakdownRule of k8s.io/component-helpers auth/rbac/validation. A wildcard is only covered by a wildcard. */
+/**
+ * Splits a rule into single permissions, like BreakdownRule in k8s.io/component-helpers auth/rbac/validation. Wildcards
+ * are not expanded, so only a wildcard covers them.
+ */
 export function breakDownRule(rule: GrantedRule, request: RequestAttributes): RequestAttributes[] {
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   if (verbs.length === 0) return []
@@ -117,7 +129,10 @@ export function breakDownRule(rule: GrantedRule, request: RequestAttributes): Re
   return [...requestTargets, ...urls].flatMap(requestTarget => verbs.map(verb => ({ ...requestTarget, verb })))
 }
 
-/** What the written object itself grants to the user only counts if the cluster already has it. */
+/**
+ * Checks whether the user has a permission, or returns the conditions on which that depends. A grant through the
+ * written object itself only counts if that object already exists in the cluster.
+ */
 function holdsPermission(
   permission: RequestAttributes,
   index: RbacIndex,

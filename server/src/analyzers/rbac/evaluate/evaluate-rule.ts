@@ -16,7 +16,10 @@ export function evaluateRoleRule(effective: EffectiveRule, request: RequestAttri
   return { effective, lists, near, answer: roleRuleAllows(rule, request) }
 }
 
-/** A rule for other resources or URLs is about something else, even if its verbs match. A typo is not. */
+/**
+ * Checks whether a rule that fails on one list is still about the requested resource or URL, possibly with a typo.
+ * Matching verbs alone do not make a near miss.
+ */
 function isSameTarget({ list, cause, had, wanted }: ListResult, lists: readonly ListResult[]): boolean {
   if (cause.type !== 'plain') return cause.type !== 'other-scope'
   if (list === 'verbs' || list === 'resourceNames') return true
@@ -27,7 +30,7 @@ function isSameTarget({ list, cause, had, wanted }: ListResult, lists: readonly 
 function evaluateList(rule: PolicyRule, list: RuleList, request: RequestAttributes): ListResult {
   const wanted = rule[list]
   const answer = matchRuleList(rule, list, request)
-  const had = hadOf(list, request)
+  const had = getRequestValue(list, request)
   const fitting = wanted.findIndex(item => matchesRuleItem(list, item, request))
   if (fitting >= 0) {
     const at = ruleItemPath(rule, list, fitting)
@@ -40,7 +43,7 @@ function evaluateList(rule: PolicyRule, list: RuleList, request: RequestAttribut
 }
 
 /** The part of the request that is compared with the list. */
-function hadOf(list: RuleList, request: RequestAttributes): string {
+function getRequestValue(list: RuleList, request: RequestAttributes): string {
   switch (list) {
     case 'verbs':
       return request.verb
@@ -55,12 +58,13 @@ function hadOf(list: RuleList, request: RequestAttributes): string {
   }
 }
 
+/** Classifies why a rule's list does not match the request. */
 function causeOf(rule: PolicyRule, list: RuleList, request: RequestAttributes): MismatchCause {
   const wanted = rule[list]
   if (list === 'resourceNames')
     return request.name === '' ? { type: 'nameless', why: formatNamelessRequest(request) } : { type: 'plain' }
   if (wanted.length === 0 && !rule.incomplete && list !== 'verbs') return { type: 'other-scope' }
-  const had = hadOf(list, request)
+  const had = getRequestValue(list, request)
   const cased = wanted.find(item => item.toLowerCase() === had.toLowerCase())
   if (cased !== undefined) return { type: 'case', item: cased }
   if (list === 'apiGroups') return groupCause(wanted, had)

@@ -1,4 +1,4 @@
-/** What the role or binding that a request writes grants afterwards. */
+/** Resolves the rules that a role or binding grants after a request writes it. */
 import type { GrantedRule, RequestBody } from '../../../api/request.ts'
 import { findBodyCheck } from '../../../request/body.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
@@ -11,7 +11,7 @@ interface Granted {
   rules: readonly GrantedRule[]
   /** Why there may be more rules. */
   gaps: string[]
-  /** The rules are only an upper bound, and this decides which of them are granted. */
+  /** Set if `rules` is only an upper bound. Describes the unknown fact that determines the actual rules. */
   atMost?: string
   /** The title of the role, if it is known not to exist. */
   absentRole?: string
@@ -25,7 +25,10 @@ const EVERYTHING: readonly GrantedRule[] = [
 
 const anything = (atMost: string): Granted => ({ rules: EVERYTHING, gaps: [], atMost })
 
-/** The roleRef of a binding is immutable, so it also holds after an unknown change. */
+/**
+ * Returns the rules that the written object grants, from the request body or else from the index; undefined if they are
+ * unknown. A binding's roleRef is immutable, so it is still valid after an unknown change.
+ */
 export function resolveGrantedRules(
   request: RequestAttributes,
   { name = '', rules, isAggregated, isIncomplete, change }: RequestBody,

@@ -60,5 +60,8 @@ const resourceFits = (item: string, { resource, subresource }: RequestAttributes
 export const patternsForResource = (resource: string, subresource = subresourceOf(resource)): string[] =>
   subresource === '' ? [resource, '*'] : [resource, '*', `*/${subresource}`]
 
-/** The patterns that can match. Everything else is compared literally with names without star, space and second slash. */
+/**
+ * The `resources` entries that can match a request. Any other entry is compared literally, and no resource name
+ * contains a star, a space or a second slash.
+ */
 export const LIVE_PATTERN = /^(?:\*|(?:\*|[^\s*/,;]+)\/[^\s*/,;]+|[^\s*/,;]+)$/

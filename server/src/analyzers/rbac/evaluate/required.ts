@@ -16,14 +16,14 @@ export interface Required {
   asked: RequestAttributes
   label: string
   reason: string
-  /** What it also depends on, if the user has it. */
+  /** A condition that must also hold, even if the user has the permission. */
   dependsOn?: string
 }
 
 /**
- * The permissions required to impersonate another user; [] without impersonation, or if the user is unknown. One mode has to
- * allow it (k8s.io/apiserver 1.36, filters/impersonation/mode.go). If none does, these are the permissions of a mode that
- * the user has in part, or else those with the verb impersonate.
+ * Returns the permissions required to impersonate another user; [] without impersonation, or if the user is unknown.
+ * One impersonation mode has to allow the request (k8s.io/apiserver 1.36, filters/impersonation/mode.go). If none does,
+ * it falls back to a mode whose permissions the user partly has, then to the legacy verb impersonate.
  */
 export function listImpersonationPermissions(
   request: ApiRequest,
@@ -67,7 +67,10 @@ function requireIdentity(sent: RequestAttributes, verb: string, apiGroup: string
 
 const NODE = 'system:node:'
 
-/** Each mode needs a permission for the identity, and one for the request. Only a plain user can be given groups. */
+/**
+ * Returns the required permissions for each applicable ConstrainedImpersonation mode. Each mode needs a permission for
+ * the identity and another for the request. Groups can only be impersonated together with a plain user.
+ */
 function constrainedModes(sent: RequestAttributes, identity: Identity, groups: readonly string[]): Required[][] {
   const mode = (name: string, identities: readonly Identity[], dependsOn?: string): Required[] => {
     const verb = `impersonate-on:${name}:${sent.verb}`

@@ -8,8 +8,9 @@ import type { LocatedObject } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
 /**
- * The objects that grant nothing yet because the request creates them, or their role; none if the user does not depend on
- * them. An error does not say whether its request was a create, and kubectl apply also writes existing objects.
+ * Returns the user's bindings and aggregated roles that grant nothing yet, because this request creates them or the
+ * bound role. It only applies to certain creates: an error message does not say whether its request was a create, and
+ * kubectl apply also writes existing objects.
  */
 export function findObjectsNotYetInEffect(request: ApiRequest, index: RbacIndex): ReadonlySet<KubernetesObject> {
   const { verb, body, onlyIf } = request

@@ -1,4 +1,7 @@
-/** The answers of the checks that follow authorization, and that depend on the body of a request. */
+/**
+ * Explains the checks that run after authorization and read the request body: escalation prevention, CSR approval and
+ * ownerReferences.
+ */
 import type { RbacOutcome } from '../../../api/explanation.ts'
 import type { RequestBody } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -22,7 +25,9 @@ import { describeBindingUncertainty } from './trace/binding-step.ts'
 import { buildRbacTrace } from './trace/trace.ts'
 import { formatRbacDecision } from './trace/verdict.ts'
 
-/** An answer that replaces that of RBAC, or else sentences to add to it. */
+/**
+ * Runs the body checks. Returns either an explanation that replaces the RBAC answer, or notes to add to that answer.
+ */
 export function checkRequestBody(
   request: RequestAttributes,
   body: RequestBody | undefined,
@@ -35,6 +40,7 @@ export function checkRequestBody(
   return Array.isArray(result) && body ? [...result, ...checkOwners(request, body, index)] : result
 }
 
+/** Runs escalation prevention for a written role or binding. The result is as for `checkRequestBody`. */
 function checkGrants(
   request: RequestAttributes,
   body: RequestBody | undefined,
@@ -78,6 +84,9 @@ function explainEscalation(
   })
 }
 
+/**
+ * Explains a CSR approval for which the user lacks, or may lack, approve on the signer. Returns [] if the check passes.
+ */
 function checkSigner(
   request: RequestAttributes,
   { signerName }: RequestBody,
@@ -107,7 +116,10 @@ function checkSigner(
   })
 }
 
-/** No file shows whether the plugin is on. It is off by default, so it does not change the outcome. */
+/**
+ * Returns a note if OwnerReferencesPermissionEnforcement would reject the request. The outcome is unchanged, because
+ * the plugin is disabled by default and no file shows whether it is enabled.
+ */
 function checkOwners(request: RequestAttributes, body: RequestBody, index: RbacIndex): string[] {
   const missing = listOwnerPermissions(request, body).filter(asked => !authorize(asked, index).allowed)
   if (missing.length === 0) return []
@@ -121,10 +133,11 @@ interface Wording {
   limit: string
   denial(): Reason
   check: NonNullable<RbacOutcome['check']>
-  /** Each has the verbs for one target. */
+  /** The missing permissions, grouped by resource or URL. */
   needed: readonly (readonly RequestAttributes[])[]
 }
 
+/** Builds the explanation for a failed body check: "depends" if `dependsOn` has entries, otherwise "denied". */
 function answerOf(
   object: KubernetesObject,
   dependsOn: string[],
@@ -149,7 +162,10 @@ function answerOf(
   }
 }
 
-/** Written like a request, so that it can be asked next. A wildcard is not a request, and has the words of a permission. */
+/**
+ * Formats a resource or URL in request syntax, so that the user can paste it into the next query. A wildcard is not a
+ * valid request, so it is formatted as a permission.
+ */
 function formatTarget(request: RequestAttributes): string {
   const { resourceRequest, apiGroup, resource, subresource, name, path } = request
   if (resourceRequest ? apiGroup === '*' || resource === '*' : path.endsWith('*')) {

@@ -30,8 +30,9 @@ import { explainWithUnknownGroups } from './unknown-groups.ts'
 import { explainRbacInUnknownNamespace } from './unknown-namespace.ts'
 
 /**
- * Answers API requests, one at a time: RBAC first, then the label-permission webhook if it is called. A cluster without
- * roles and bindings denies all but what the default bindings allow. Only files without a cluster have no answer.
+ * Returns a function that explains an API request: RBAC first, then the label-permission webhook if it is called.
+ * Without roles and bindings, only the default bindings apply. The function returns [] if there is no object that the
+ * answer could point to.
  */
 export function createRbacExplainer(
   objects: readonly KubernetesObject[],
@@ -70,13 +71,16 @@ export function createRbacExplainer(
   }
 }
 
-/** The files cannot show why the request failed, and "Allowed" would contradict the event. */
+/** Explains an audit event with status 403 whose cause the files cannot show. "Allowed" would contradict the event. */
 function explainRejection(rejection: string, object: KubernetesObject): ExplanationDraft {
   const reason = () => ({ text: 'The event has status 403', notes: [withoutPeriod(rejection)] })
   return { kind: 'rbac', object, reason, outcome: { allowed: false, dependsOn: [] }, trace: () => [] }
 }
 
-/** What a group allows, it allows whatever the account is named. */
+/**
+ * Notes in the answer that the service account was not found. If its name looks like a mistake, a denial becomes
+ * "depends". An allowed request stays allowed, because a grant through a group does not depend on the name.
+ */
 function withUnknownAccount(
   answer: ExplanationDraft,
   unknownNames: readonly UnknownName[],
@@ -101,6 +105,10 @@ function withUnknownAccount(
 const firstObject = ({ workloads, namespaces, services, gaps }: ManifestCluster): KubernetesObject | undefined =>
   (workloads[0] ?? [...namespaces.values()][0] ?? services[0] ?? gaps.find(gap => gap.object))?.object
 
+/**
+ * Explains one request by combining impersonation, RBAC, the body checks and the webhook. The answer points to
+ * `fallback` if no binding or role is relevant.
+ */
 function explanationOf(
   request: ApiRequest,
   index: RbacIndex,
@@ -112,9 +120,9 @@ function explanationOf(
   const decision = authorize(attributes, index)
   const further = decision.allowed ? findAdditionalPermission(attributes, context) : undefined
   const required = [...listImpersonationPermissions(request, index, context), ...(further ? [further] : [])]
-  const rejected = rejectedFor(required, index, fallback)
+  const rejected = explainMissingRequirement(required, index, fallback)
   if (rejected) return rejected
-  const object = answering(decision) ?? fallback
+  const object = findDecidingObject(decision) ?? fallback
   const dependsOn = decision.allowed ? required.flatMap(requirement => requirement.dependsOn ?? []) : []
   if (dependsOn.length > 0) {
     const reason = () => ({ text: `The answer depends on ${dependsOn.join(' and ')}` })
@@ -129,7 +137,7 @@ function explanationOf(
   const body = isRequestBody(request.body) ? request.body : undefined
   const isAuthorized = body?.isAuthorized || outcomeOf(decision).allowed !== false
   const limits = isAuthorized ? checkRequestBody(attributes, body, index, object) : []
-  // A check that rejects the request decides even if its authorization is open.
+  // A rejection by a body check is final even if the RBAC result is "depends".
   const isRejected = !Array.isArray(limits) && limits.kind === 'rbac' && limits.outcome.allowed === false
   if (!Array.isArray(limits) && (isRejected || decision.allowed || body?.isAuthorized)) return limits
   const added = decision.allowed && Array.isArray(limits) ? limits : []
@@ -161,7 +169,7 @@ const identityOf = ({ user, groups }: RequestAttributes): Pick<ApiRequest, 'user
 })
 
 /** The answer for the first required permission that the user does not have; undefined if there is none. */
-function rejectedFor(
+function explainMissingRequirement(
   required: readonly Required[],
   index: RbacIndex,
   fallback: KubernetesObject,
@@ -169,7 +177,7 @@ function rejectedFor(
   for (const { asked, label, reason } of required) {
     const decision = authorize(asked, index)
     if (decision.allowed) continue
-    const object = answering(decision) ?? fallback
+    const object = findDecidingObject(decision) ?? fallback
     const { allowed, dependsOn } = outcomeOf(decision)
     const result = allowed === 'depends' ? allowed : 'no-match'
     return {
@@ -189,12 +197,15 @@ function rejectedFor(
 }
 
 /** The binding that allows the request, or the closest near miss. */
-function answering({ bindings, outside, unbound }: RbacDecision): KubernetesObject | undefined {
+function findDecidingObject({ bindings, outside, unbound }: RbacDecision): KubernetesObject | undefined {
   const allowing = bindings.find(({ answer }) => answer === true)
   return (allowing ?? bindings[0] ?? outside[0])?.binding.object ?? unbound[0]?.role.object
 }
 
-/** The permission that decides, and the others. */
+/**
+ * Converts a decision to an outcome, which names the first rule that allows the request (`by`) and any others
+ * (`alsoBy`).
+ */
 function outcomeOf({ allowed, bypass, byDefault, bindings }: RbacDecision): RbacOutcome {
   if (bypass) return { allowed, dependsOn: [], by: MASTERS }
   if (byDefault) return { allowed, dependsOn: [], by: byDefault.role }

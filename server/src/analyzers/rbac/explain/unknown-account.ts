@@ -14,8 +14,9 @@ import { listDefaultGrants } from '../evaluate/decide.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
 /**
- * The user, if it is a service account that no object defines, binds or runs with, and that not every cluster has. Also a user
- * that no binding names, and whose name is like that of an account.
+ * Detects a user name that may be wrong, and returns at most one entry. It reports a service account that is not built
+ * in and that no object defines, binds or runs as. It also reports an unbound user whose name resembles a service
+ * account's name.
  */
 export function findUnknownAccount(
   user: string | undefined,
@@ -40,7 +41,10 @@ export function findUnknownAccount(
   ]
 }
 
-/** Users are not objects, so an unknown one is only worth a note if it looks like an account. */
+/**
+ * Suggests the service account that a plain user name resembles. Users are not objects, so other unknown users get no
+ * note.
+ */
 function similarAccount(
   user: string,
   known: readonly { namespace: string; name: string }[],
@@ -56,7 +60,10 @@ function similarAccount(
   return [{ title: `User ${user}`, suggestion, meant: closestAccount, isMistake: false, isStored }]
 }
 
-/** The request as sent by the account that is suggested. One without a namespace is in that of the question. */
+/**
+ * Rewrites the request to come from the suggested service account. If that account's namespace is unknown, the query's
+ * namespace is used.
+ */
 export function withSuggestedAccount(request: ApiRequest, [unknown]: readonly UnknownName[]): ApiRequest {
   if (!unknown?.meant) return request
   const { actingAs, user, groups, ...requestTarget } = request

@@ -6,7 +6,10 @@ import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
-/** The answer for a user who can have further groups: it depends on them if a binding for a group allows the request. */
+/**
+ * Explains a request whose user may be in unknown groups, as in a pasted error. A denial becomes "depends" if a binding
+ * for some group would allow the request.
+ */
 export function explainWithUnknownGroups(
   request: ApiRequest,
   index: RbacIndex,

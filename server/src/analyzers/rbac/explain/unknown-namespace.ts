@@ -8,7 +8,10 @@ import type { RbacIndex } from '../rbac-index.ts'
 
 const REASON = 'the namespaces of the pods'
 
-/** The answer for a request whose namespace only the cluster knows: it depends on it if only RoleBindings allow the request. */
+/**
+ * Explains a request whose namespace is only known at run time. A denial becomes "depends" if a RoleBinding allows the
+ * request in some namespace.
+ */
 export function explainRbacInUnknownNamespace(
   request: ApiRequest,
   index: RbacIndex,

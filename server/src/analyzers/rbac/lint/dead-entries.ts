@@ -7,10 +7,11 @@ import { RBAC_GROUP } from '../names.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 /**
- * For a rule that reports entries which match no request. Anyone who writes a role or a binding must have each entry that
- * it grants, and kube-apiserver compares them literally. So in a role that can do that, such an entry may have an effect:
- * hints are left out, and the other problems say so. The rule's messages use "{matches} nothing", which only becomes
- * "grants nothing" where that is true.
+ * Wraps a lint rule that reports role entries which match no request, and softens its findings for roles that can write
+ * roles or bindings.
+ * Escalation prevention requires the writer to have every entry that it grants, compared literally, so such a role may
+ * need a dead entry. For these roles, hints are dropped, other findings get a caveat, and "{matches} nothing" in a
+ * message is rendered as "matches nothing" instead of "grants nothing".
  */
 export const withDeadEntryCaveat = (rule: Rule<RbacContext>): Rule<RbacContext> => ({
   ...rule,
@@ -27,7 +28,7 @@ const withCaveat = (finding: Finding): Finding => ({
   message: `${finding.message} The role may still need it to create roles or bindings that contain it.`,
 })
 
-/** What can be written, and the verb and resources with which kube-apiserver skips the comparison. */
+/** For each RBAC resource, the verb and resources that exempt its writer from escalation prevention. */
 const EXEMPTIONS = [
   { written: 'roles', verb: 'escalate', on: ['roles'] },
   { written: 'clusterroles', verb: 'escalate', on: ['clusterroles'] },
@@ -35,6 +36,7 @@ const EXEMPTIONS = [
   { written: 'clusterrolebindings', verb: 'bind', on: ['clusterroles'] },
 ]
 
+/** Checks whether the role can write roles or bindings, and is subject to escalation prevention when it does. */
 function grantsOwnEntries({ model }: RbacContext): boolean {
   if (!isRoleModel(model)) return false
   const forEveryName = model.rules.filter(({ resourceNames }) => resourceNames.length === 0)

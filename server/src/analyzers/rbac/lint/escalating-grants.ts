@@ -46,11 +46,14 @@ export const listBindingEscalations = (binding: IndexedBinding, index: RbacIndex
     canGrantEscalation(binding.namespace, permission.escalation),
   )
 
-/** If a template fills in the role's name, no binding is known to grant it. */
+/** Returns the role's bindings; none if its name is templated, because then no binding is known to grant it. */
 export const findGrantingBindings = (role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] =>
   hasPlaceholder(role.model.metadata.name) ? [] : index.bindingsOf(role)
 
-/** Projects repeat the names of roles, so bindings in the same file come first. */
+/**
+ * Returns the role's bindings in the same file, or else all its bindings. Projects reuse role names, so the same file
+ * takes precedence.
+ */
 export function findNearestBindings(role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] {
   const bindings = index.bindingsOf(role)
   return byFile(bindings).get(role.object.uri) ?? findGrantingBindings(role, index)
@@ -59,8 +62,9 @@ export function findNearestBindings(role: IndexedRole, index: RbacIndex): readon
 const byFile = memoizeByObject((bindings: readonly IndexedBinding[]) => groupBy(bindings, ({ object }) => object.uri))
 
 /**
- * The most dangerous grant of an escalation by some bindings. "reported" if rbac/granted-to-everybody or
- * rbac/default-service-account warns about all of its subjects. It is cached, because many roles can share the bindings.
+ * Finds the most dangerous grant of an escalation among the bindings. Returns "reported" if rbac/granted-to-everybody
+ * or rbac/default-service-account already warns about all subjects. It is curried and cached, because many roles can
+ * share the bindings.
  */
 export const createWorstGrantFinder = memoizeByObject((index: RbacIndex) =>
   memoizeByObject((bindings: readonly IndexedBinding[]) =>
@@ -96,6 +100,10 @@ function evaluate(grant: MatchedSubject, escalation: Escalation, index: RbacInde
     : { ...grant, isDangerous: hasEscalationTrait(escalation, 'isolation') }
 }
 
+/**
+ * Finds another service account in the binding's namespace that the escalation gives access to, and that has a
+ * cluster-wide escalation.
+ */
 function findStronger({ binding, subject }: MatchedSubject, { account }: Escalation, index: RbacIndex) {
   const { namespace } = binding.model.metadata
   const names = findEscalatingAccounts(index).get(namespace)

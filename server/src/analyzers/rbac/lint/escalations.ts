@@ -1,6 +1,7 @@
 /**
- * Permissions that lead to others are one table, `escalations.json`. `escalating-grants.ts` decides where they are dangerous,
- * and `strong-targets.ts` computes which roles and identities have them, for rules that name one.
+ * Matches rules against `escalations.json`, the table of permissions that allow privilege escalation.
+ * `escalating-grants.ts` decides which grants of them are dangerous. `strong-targets.ts` handles rules whose
+ * resourceNames name a privileged role or identity.
  */
 
 import { memoizeByObject } from '../../../base/memoize.ts'
@@ -15,9 +16,12 @@ export interface Escalation {
   groups: readonly string[]
   resources: readonly string[]
   verbs: readonly string[]
-  /** A rule limited by resourceNames does not count, except with these names, which hardly limit it. */
+  /** resourceNames normally prevent the escalation, but these names do not. */
   names?: readonly string[]
-  /** resourceNames do not limit these verbs: one role can get any permission, one workload any account, and one pod can have a strong account. */
+  /**
+   * Verbs that escalate even with resourceNames: a single role can be given any permission, a single workload can be
+   * given any account, and a single pod can have a privileged account.
+   */
   verbsDespiteNames?: readonly string[]
   /** With resourceNames, it reaches only the accounts of the named objects, so `diff` counts another name as a new danger. */
   isPerObject?: boolean
@@ -25,7 +29,10 @@ export interface Escalation {
   readsObjects?: boolean
   /** An id for rows that have the same effect, but not the same `what`. `diff` counts one effect as one danger. */
   effect?: string
-  /** What resourceNames refer to: a User, Group, ServiceAccount, Role or ClusterRole. A strong one does not limit the rule. */
+  /**
+   * The kind that resourceNames refer to: User, Group, ServiceAccount, Role or ClusterRole. Naming a privileged role or
+   * identity does not prevent the escalation.
+   */
   target?: string
   /** It only works together with the same verb on one of these resources. */
   needs?: readonly string[]
@@ -34,7 +41,10 @@ export interface Escalation {
   what: string
   /** "CIS" is the CIS Kubernetes Benchmark. */
   source: string
-  /** For a rule that names a service account: the name, and the namespaces in which such an account is strong. */
+  /**
+   * For a rule that names a service account: the name, and the namespaces in which an account with that name is
+   * privileged.
+   */
   account?: { name: string; namespaces: ReadonlySet<string> }
 }
 
@@ -66,10 +76,10 @@ export interface Escalating {
   resource: string
 }
 
-/** The escalation that remains of a row if a rule limits it to one name. */
+/** Narrows a table row to one entry of resourceNames. Returns undefined if that name allows no escalation. */
 export type LimitToName = (row: Escalation, name: string) => Escalation | undefined
 
-/** Each escalation of the rules once, the strongest first. */
+/** Returns the escalations that the rules grant, without duplicates, the strongest first. */
 export function findEscalations(rules: readonly PolicyRule[], limit?: LimitToName): Escalating[] {
   const permissionByEscalation = new Map<Escalation, Escalating>()
   const matches = rules.flatMap(matchEscalationTable)
@@ -84,7 +94,7 @@ export function findEscalations(rules: readonly PolicyRule[], limit?: LimitToNam
   return [...permissionByEscalation.values()]
 }
 
-/** What remains of a match with the table if the resourceNames of its rule count. */
+/** Returns the escalations that remain of a table match after the rule's resourceNames are applied. */
 function applyResourceNames(permission: Escalating, limit: LimitToName | undefined): Escalating[] {
   const { escalation: row, rule } = permission
   const names = rule.resourceNames
@@ -94,7 +104,10 @@ function applyResourceNames(permission: Escalating, limit: LimitToName | undefin
   return names.flatMap(name => limit?.(row, name) ?? []).map(escalation => ({ ...permission, escalation }))
 }
 
-/** The escalations that some values for the placeholders of a rule give it in this namespace. */
+/**
+ * Returns the escalations that a templated rule could grant in the namespace, depending on the values of its
+ * placeholders.
+ */
 export function findPossibleEscalations(rule: PolicyRule, namespace: string): Escalation[] {
   const { verbs, apiGroups, resources, resourceNames } = rule
   if (![verbs, apiGroups, resources, resourceNames].flat().some(hasPlaceholder)) return []

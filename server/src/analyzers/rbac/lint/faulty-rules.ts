@@ -5,7 +5,7 @@ import type { PolicyRule } from '../model.ts'
 import { findAbsentResources } from './gone.ts'
 import type { RuleResources } from './resource-rules.ts'
 
-/** Rules that do not grant what their author intended; for `shared`. */
+/** Returns the rules that name an unknown or unserved resource or API group. Pass it to `memo` to cache the result. */
 export function findFaultyRoleRules({ memo }: AccessLists<RuleResources>): ReadonlySet<PolicyRule> {
   const lists = [...memo(findFaultyResources), ...memo(findDeadGroups)].map(({ list }) => list)
   return new Set([...lists, ...memo(findAbsentResources)].map(({ rule }) => rule))

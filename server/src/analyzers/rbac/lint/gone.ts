@@ -20,7 +20,10 @@ export interface AbsentItem extends RuleOfRole {
   home: GroupResource | undefined
 }
 
-/** Leaves out items that another rule of the role grants in their new group: such roles are for old and new clusters. */
+/**
+ * Finds `resources` entries whose API group is not served in this version. Skips an entry if the role also grants it in
+ * its new group, because such a role supports both old and new clusters.
+ */
 export function findAbsentResources({ resources, live }: AccessLists<RuleResources>, minor: Minor): AbsentItem[] {
   return resources.flatMap(list => {
     const { role, rule } = list
@@ -40,7 +43,10 @@ export function findAbsentResources({ resources, live }: AccessLists<RuleResourc
   })
 }
 
-/** The group that serves all of "deployments/rollback": the subresource may not have moved with its resource. */
+/**
+ * Returns the group that now serves the item, including its subresource. A subresource such as "deployments/rollback"
+ * may not have moved with its resource.
+ */
 function servedHome(group: string, item: string, minor: Minor): GroupResource | undefined {
   const home = findCurrentGroup(group, item, minor)
   return home && !findResourceFault(home.group, home.resource, minor) ? home : undefined

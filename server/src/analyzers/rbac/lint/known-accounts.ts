@@ -18,7 +18,7 @@ export interface KnownAccounts {
   in(namespace: string): readonly KnownAccount[]
 }
 
-/** For `deployed.memo`. */
+/** Indexes the target's service accounts by name and by namespace. Pass it to `deployed.memo` to cache the result. */
 export function indexKnownAccounts(deployed: DeployedObjects): KnownAccounts {
   const byName = new Map<string, KnownAccount[]>()
   const byNamespace = new Map<string, KnownAccount[]>()

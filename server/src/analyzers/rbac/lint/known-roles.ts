@@ -23,7 +23,7 @@ export interface KnownRoles {
 export const openShiftRoleNames = ({ access }: ManifestCluster): ReadonlySet<string> =>
   new Set(access.filter(({ object }) => isOpenShiftRole(object)).map(({ name }) => name))
 
-/** For `deployed.memo`. */
+/** Indexes the target's roles by name. Pass it to `deployed.memo` to cache the result. */
 export function indexKnownRoles(deployed: DeployedObjects): KnownRoles {
   const byName = new Map<string, IndexedRole[]>()
   const open: KnownRoles['open'][number][] = []

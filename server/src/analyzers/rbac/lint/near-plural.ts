@@ -21,7 +21,10 @@ export interface MistakenItem extends RuleOfRole {
 /** A plural counts as near if it is one or two letters away. */
 const NEAR = 2
 
-/** A role that also names the right plural is skipped: its other entry is a leftover, or a resource without a CRD here. */
+/**
+ * Finds misspelled plurals of the known CRDs. Skips an entry if the role also lists the correct plural: the entry is
+ * then a leftover, or a resource whose CRD is not in the files.
+ */
 export function findNearPlurals(context: RbacContext): MistakenItem[] {
   const rules = listResourceRules(context)
   const isNamed = ({ group, resource }: Definition) =>

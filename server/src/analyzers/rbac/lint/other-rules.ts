@@ -7,7 +7,10 @@ import type { RbacContext } from '../rbac-context.ts'
 import { toLocatedObject } from '../rbac-index.ts'
 import { findNearestBindings } from './escalating-grants.ts'
 
-/** The roles that the only service account of a role, if it has one, has in all namespaces. */
+/**
+ * If the role is bound to exactly one service account, returns that account's cluster-wide roles. Its other bindings
+ * yield undefined.
+ */
 function holderRoles({ object, context, model }: RbacContext): (IndexedRole | undefined)[] {
   if (!isRoleModel(model)) return []
   const index = getDeployedRbacIndex(object, context)
@@ -33,7 +36,10 @@ export function listRulesOfRoleHolder(context: RbacContext): PolicyRule[] {
     .flatMap(rulesOf)
 }
 
-/** For a Role, the same with the ClusterRole of which it may be the limited alternative. */
+/**
+ * Returns the cluster-wide rules of a Role's service account, and the rules of the ClusterRole with the same name. The
+ * Role may be that ClusterRole's namespaced variant.
+ */
 export function listClusterWideRules(rbacContext: RbacContext): PolicyRule[] {
   const { object, context, model } = rbacContext
   const { name } = model.metadata

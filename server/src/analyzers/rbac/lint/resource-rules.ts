@@ -5,8 +5,8 @@ import { type AnyRole, isRoleModel, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 /**
- * For the verbs of a kubelet, a resource can be an audience (KEP-4412) or a signer. Calico's API server checks made-up
- * resources and names, such as "tier.networkpolicies" and "default.*".
+ * Checks whether a rule's `resources` are not API resources. With the kubelet verbs, they are audiences (KEP-4412) or
+ * signers. Calico's API server checks synthetic resources and names, such as "tier.networkpolicies" and "default.*".
  */
 const hasOwnSyntax = ({ verbs, apiGroups, resources }: PolicyRule): boolean =>
   verbs.includes('request-serviceaccounts-token-audience') ||

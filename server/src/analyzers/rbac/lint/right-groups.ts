@@ -6,7 +6,10 @@ import { type CorrectedResource, withoutSubresource } from '../../access-lists/a
 import { addRoleRule } from './edit-rule.ts'
 import type { RuleOfRole } from './resource-rules.ts'
 
-/** Grants items of a rule in the groups that have them, without granting anything else. */
+/**
+ * Returns the quick fix that moves resources to their correct API groups without granting anything else. It replaces
+ * the rule's group, adds groups, or splits off a new rule, whichever is safe first.
+ */
 export function roleGroupMoveFixes(roleRule: RuleOfRole, moves: readonly CorrectedResource[], minor: Minor): FixPlan[] {
   const { role, rule } = roleRule
   const groups = [...new Set(moves.map(({ to }) => to.group))]
@@ -45,7 +48,7 @@ export function roleGroupMoveFixes(roleRule: RuleOfRole, moves: readonly Correct
 const rename = ({ rule }: RuleOfRole, index: number, value: string): Change[] =>
   rule.resources[index] === value ? [] : [{ op: 'set', path: [...rule.path, 'resources', index], value }]
 
-/** Whether the group also has another resource of the rule. */
+/** Checks whether adding the group would grant more than the moved resources. */
 function widens({ rule }: RuleOfRole, group: string, moves: readonly CorrectedResource[], minor: Minor): boolean {
   if (rule.apiGroups.includes(group)) return true
   const moved = new Set(moves.filter(({ to }) => to.group === group).map(({ index }) => index))

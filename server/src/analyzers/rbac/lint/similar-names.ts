@@ -14,12 +14,12 @@ export function isNameTypo(written: string, suggestion: string): boolean {
     return false
   const parts = written.split(SEPARATOR)
   const others = suggestion.split(SEPARATOR)
-  const isTelling = (part: string, otherPart: string | undefined) =>
+  const canBeTypo = (part: string, otherPart: string | undefined) =>
     part === otherPart || (part.length >= SHORTEST && (otherPart ?? '').length >= SHORTEST)
-  return parts.length !== others.length || parts.every((part, i) => isTelling(part, others[i]))
+  return parts.length !== others.length || parts.every((part, i) => canBeTypo(part, others[i]))
 }
 
-/** One typo leaves the start or the end intact. This is much faster than the distance, and all names are compared. */
+/** A fast prefilter for the edit distance: a single typo leaves the first or the second half intact. */
 function sharesHalf(a: string, b: string): boolean {
   const half = Math.max(0, Math.min(a.length, b.length) - 1) >> 1
   return b.startsWith(a.slice(0, half)) || b.endsWith(a.slice(a.length - half))

@@ -18,7 +18,7 @@ import {
 interface StrongTarget {
   kind: string
   name: string
-  /** That of a service account, otherwise "". */
+  /** The namespace of a service account, otherwise "". */
   namespace: string
   isClusterWide: boolean
   escalations: readonly Escalation[]
@@ -36,7 +36,10 @@ const grantOf = (namespace: string, rules: readonly EffectiveRule[]) => ({
 const isStrong = ({ name, namespace, escalations }: StrongTarget): boolean =>
   escalations.length > 0 && !hasPlaceholder(name + namespace)
 
-/** Those of the files and those of every cluster, with one entry for each binding of an identity. */
+/**
+ * Returns the roles and identities that have escalations, from the files and the cluster defaults. An identity has one
+ * entry per binding.
+ */
 const strongTargets = memoizeByObject((index: RbacIndex): StrongTarget[] => {
   const roles = [...index.roles, ...index.defaults.values()].map(({ model }) => ({
     kind: model.kind,
@@ -47,7 +50,7 @@ const strongTargets = memoizeByObject((index: RbacIndex): StrongTarget[] => {
   return [...roles.filter(isStrong), ...strongIdentities(index, index.bindings)]
 })
 
-/** The subjects of these bindings, and of those that every cluster has. */
+/** Returns the subjects that get an escalation from these bindings or from the default bindings. */
 function strongIdentities(index: RbacIndex, bindings: readonly IndexedBinding[]): StrongTarget[] {
   const bound = bindings.flatMap(binding => {
     const granted = grantOf(binding.namespace, index.grantedRules(binding))
@@ -85,7 +88,10 @@ export const findEscalatingAccounts = memoizeByObject((index: RbacIndex): Readon
   )
 })
 
-/** resourceNames do not make a rule harmless if they name a role or an identity that has an escalation itself. */
+/**
+ * Returns a cached function that narrows an escalation to one resource name. The escalation remains if the named role
+ * or identity has an escalation itself.
+ */
 export const createNameLimiter = memoizeByObject((index: RbacIndex): LimitToName => {
   const ofRow = memoize((row: Escalation) => {
     const targets = strongTargets(index).filter(({ kind }) => kind === row.target)
@@ -95,6 +101,10 @@ export const createNameLimiter = memoizeByObject((index: RbacIndex): LimitToName
   return (row, name) => ofRow(row)(name)
 })
 
+/**
+ * Specializes a table row for a named privileged role or identity: "grant ClusterRole admin, and so …". Returns
+ * undefined if `strongTargets` is empty.
+ */
 function limitToTargets(row: Escalation, strongTargets: readonly StrongTarget[]): Escalation | undefined {
   const [first] = strongTargets
   if (!first) return undefined

@@ -22,7 +22,7 @@ interface UnsupportedVerbs {
   at: Place
   data: Record<string, string>
   fixes: FixPlan[]
-  /** The whole rule grants nothing, and its verbs are not just the usual ones. */
+  /** Whether the whole rule grants nothing, and its verbs do not look copied out of habit. */
   isMistake: boolean
 }
 
@@ -32,7 +32,10 @@ const MESSAGES = {
   rule: 'This rule {matches} nothing: "{item}"{group} supports {has}.',
 }
 
-/** The check for the mistakes among them, which are recommended, or for the rest, which is only untidy. */
+/**
+ * Creates the check for unsupported verbs. `isMistake` selects the real mistakes, for the recommended rule, or else the
+ * harmless clutter.
+ */
 export const createUnsupportedVerbsCheck = ({ isMistake }: { isMistake: boolean }) =>
   defineCheck<RbacContext>()({
     messages: MESSAGES,
@@ -46,7 +49,9 @@ export const createUnsupportedVerbsCheck = ({ isMistake }: { isMistake: boolean 
 function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, version: Minor): UnsupportedVerbs[] {
   const problems: UnsupportedVerbs[] = []
   const faulty = memo(findFaultyResources).map(({ list, index }) => ({ rule: list.rule, index }))
-  const told = new Set([...faulty, ...memo(findAbsentResources)].map(({ rule, index }) => `${rule.index} ${index}`))
+  const alreadyReported = new Set(
+    [...faulty, ...memo(findAbsentResources)].map(({ rule, index }) => `${rule.index} ${index}`),
+  )
   for (const resourceList of resources) {
     const { rule } = resourceList
     if (
@@ -57,7 +62,7 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
     // No verb has a meaning in a group that is not served.
     if (rule.apiGroups.every(group => findGroupAbsence(group, version))) continue
     const items = rule.resources.flatMap((item, index) =>
-      told.has(`${rule.index} ${index}`) ? [] : [{ item, index, verbs: verbsOfResource(rule, item) }],
+      alreadyReported.has(`${rule.index} ${index}`) ? [] : [{ item, index, verbs: verbsOfResource(rule, item) }],
     )
     const [first] = items
     if (!first?.verbs) continue
@@ -68,7 +73,7 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
     const dead = items.filter(({ verbs }) => verbs && !rule.verbs.some(verb => verbs.has(verb)))
     const isWhole = dead.length === items.length
     for (const { item, index, verbs } of isWhole ? dead.slice(0, 1) : dead) {
-      // Roles for reading list all that they know, as "view" does with "bindings".
+      // Read-only roles often list every resource, even unreadable ones, as "view" does with "bindings".
       const isCopied =
         isCopiedToStatus(rule, item) || (rule.verbs.every(verb => READS.has(verb)) && rule.verbs.length === READS.size)
       const at = atValue([...rule.path, 'resources', index])

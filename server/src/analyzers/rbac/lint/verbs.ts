@@ -20,8 +20,8 @@ export const isVerbForAnyResource = (verb: string): boolean =>
 export const isUrlVerb = (verb: string): boolean =>
   verb === '*' || (verb !== '' && isRequestVerb(verb, 'url')) || verb.startsWith('impersonate-on:')
 
-/** These are never requested: authorizers check them, with a few verbs. */
-const ASKED_ONLY: ReadonlySet<string> = new Set(['users', 'groups', 'uids', 'signers'])
+/** Virtual resources, which have no endpoint and appear only in authorization checks. */
+const AUTHORIZATION_ONLY: ReadonlySet<string> = new Set(['users', 'groups', 'uids', 'signers'])
 
 /** The verbs that an item in `resources` supports in the groups of its rule; undefined if any may be supported. */
 export function verbsOfResource({ apiGroups }: PolicyRule, item: string): ReadonlySet<string> | undefined {
@@ -29,7 +29,7 @@ export function verbsOfResource({ apiGroups }: PolicyRule, item: string): Readon
   for (const group of apiGroups) {
     if (!isBuiltInGroup(group)) return undefined
     const asked = findVirtualResource(group, item)
-    if (asked && !ASKED_ONLY.has(item)) return undefined
+    if (asked && !AUTHORIZATION_ONLY.has(item)) return undefined
     for (const verb of asked?.verbs ?? []) verbs.add(verb)
     const definition = lookUpResource(group, item)
     if (!definition) continue

@@ -1,8 +1,11 @@
-/** Finds the comments of a Go file, and where each is. This needs no parser: only strings and brackets are followed. */
+/**
+ * Finds the comments of a Go file and classifies their position. It only tracks strings and brackets, so it needs no
+ * parser.
+ */
 import type { Span } from '../../../yaml/tree.ts'
 
 export interface GoComment extends Span {
-  /** controller-gen only reads the first kind (controller-tools 0.21, pkg/markers/collect.go). */
+  /** controller-gen only reads RBAC markers in 'free' comments (controller-tools 0.21, pkg/markers/collect.go). */
   place: 'free' | 'above declaration' | 'inside declaration' | 'block'
   /** For a comment inside a declaration: an offset on that declaration's first line. */
   declarationStart: number
@@ -41,7 +44,10 @@ export function findGoComments(text: string): GoComment[] {
   return comments
 }
 
-/** Returns whether only further comment lines are between the end of a comment and a declaration. Offsets have to increase. */
+/**
+ * Returns a predicate that checks whether a comment is part of a declaration's doc comment. Call it with increasing
+ * offsets.
+ */
 function createDocumentationTest(text: string): (commentEnd: number) => boolean {
   const furtherComment = /\r?\n[ \t]*\/\/[^\r\n]*/y
   let groupEnd = -1

@@ -1,6 +1,6 @@
 /**
- * Decides which roles controller-gen has written. Its command line is in a Makefile, behind variables, so this is a heuristic: a
- * role is generated if the markers of some files give nearly its permissions.
+ * Detects which roles controller-gen generated. Its command line is hidden in Makefile variables, so this is a
+ * heuristic: a role counts as generated if the markers of some Go files grant nearly the same permissions.
  */
 
 import type { GrantedRule } from '../../../api/request.ts'
@@ -13,15 +13,18 @@ export interface RoleCandidate {
   isBare: boolean
 }
 
-/** The markers of one Go file that are for the same role. The option "paths" of controller-gen takes or leaves whole files. */
+/**
+ * The markers of one Go file that are for the same role. Files are the unit, because controller-gen's "paths" option
+ * never selects part of a file.
+ */
 export interface MarkerFile {
   rules: readonly GrantedRule[]
 }
 
-/** Two sets of permissions are nearly the same if at least this share of all of them is in both. */
+/** The minimum Jaccard similarity between a role's permissions and the markers' permissions. */
 const LEAST_SIMILARITY = { bare: 0.5, other: 0.9 }
 
-/** For each role that is generated, its files. Of roles that are equally likely, the earlier one is taken. */
+/** Maps each generated role to the Go files that it is generated from. In a tie, the earlier role wins. */
 export function matchRolesToMarkerFiles<Role extends RoleCandidate, File extends MarkerFile>(
   roles: readonly Role[],
   files: readonly File[],
@@ -35,12 +38,13 @@ export function matchRolesToMarkerFiles<Role extends RoleCandidate, File extends
   for (const { role, related } of matches) {
     const complete = related.filter(candidate => shareIn(role, candidate) === 1)
     const isExact = role.isBare && compareWithFiles(role, complete).similarity === 1
-    // A role whose files all belong to better ones is a copy, or a part that someone has written by hand. But programs can share files.
+    // If better matches have claimed a role's files, it is a copy or a handwritten subset. An exact match is kept,
+    // because programs can share files.
     const unclaimed = related.filter(candidate => !claimed.has(candidate))
     if (!isExact && !isMostlyFrom(role, unclaimed)) continue
     generated.set(
       role,
-      related.filter(candidate => isReadFor(role, candidate, related)),
+      related.filter(candidate => isGeneratedFrom(role, candidate, related)),
     )
     for (const taken of related) claimed.add(taken)
   }
@@ -50,6 +54,7 @@ export function matchRolesToMarkerFiles<Role extends RoleCandidate, File extends
 const permissionsIn = memoizeByObject(({ rules }: MarkerFile) => splitGrantedRules(rules))
 const grantTestOf = memoizeByObject(({ rules }: MarkerFile) => createGrantTest(rules))
 
+/** Returns the fraction of the file's permissions that the role grants. */
 function shareIn(role: RoleCandidate, markers: MarkerFile): number {
   const permissions = permissionsIn(markers)
   return permissions.filter(grantTestOf(role)).length / Math.max(permissions.length, 1)
@@ -64,8 +69,11 @@ function compareWithFiles<Role extends RoleCandidate, File extends MarkerFile>(r
   return { role, related, similarity: common / Math.max(common + different, 1), score: common - different }
 }
 
-/** A file of another program can share most of its permissions with the role. But it gives none that only it explains. */
-function isReadFor(role: RoleCandidate, markers: MarkerFile, related: readonly MarkerFile[]): boolean {
+/**
+ * Checks whether the role was generated from this file. Another program's file can overlap with the role by chance, so
+ * a partial match must contribute a permission that no fully matching file has.
+ */
+function isGeneratedFrom(role: RoleCandidate, markers: MarkerFile, related: readonly MarkerFile[]): boolean {
   if (shareIn(role, markers) === 1) return true
   const complete = related.filter(candidate => shareIn(role, candidate) === 1)
   const isExplained = createGrantTest(complete.flatMap(({ rules }) => rules))
@@ -75,7 +83,10 @@ function isReadFor(role: RoleCandidate, markers: MarkerFile, related: readonly M
 const isMostlyFrom = (role: RoleCandidate, files: readonly MarkerFile[]): boolean =>
   compareWithFiles(role, files).similarity >= LEAST_SIMILARITY.bare
 
-/** The programs of one repository share many permissions. A file belongs to the roles that have the most of it. */
+/**
+ * Keeps each file only for the roles that grant the largest fraction of its permissions, because the programs of one
+ * repository share many permissions.
+ */
 function withoutForeignFiles<Role extends RoleCandidate, File extends MarkerFile>(
   generated: ReadonlyMap<Role, readonly File[]>,
 ): Map<Role, File[]> {

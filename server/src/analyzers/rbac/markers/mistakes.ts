@@ -1,4 +1,7 @@
-/** Markers that controller-gen ignores or rejects. What a well-formed marker fails to grant is found by the rules for roles. */
+/**
+ * Finds markers that controller-gen ignores or rejects. Mistakes in the permissions of a well-formed marker are left to
+ * the lint rules for roles.
+ */
 
 import { listOr } from '../../../base/wording.ts'
 import type { Definition } from '../../../cluster/read-definition.ts'
@@ -43,7 +46,10 @@ export function explainIgnoredMarker(marker: Marker, text: string): MarkerMistak
   }
 }
 
-/** An empty line after a marker would also detach the documentation above it. */
+/**
+ * Returns the fix that takes a marker out of a doc comment by adding an empty line. If that would also detach
+ * documentation above the marker, the fix moves the marker instead.
+ */
 function separateFromDeclaration(marker: Marker, text: string): MarkerMistake['fix'] {
   const start = lineStart(text, marker.comment.start)
   const linesAbove = text.slice(startOfCommentLines(text, start), start).split('\n')
@@ -62,7 +68,7 @@ function startOfCommentLines(text: string, offset: number): number {
   return start
 }
 
-/** The end of the last of the lines with markers that follow each other. One empty line after it serves all of them. */
+/** Returns the end of the run of consecutive marker lines, so that one empty line fixes all of them. */
 function endOfMarkerLines({ comment }: Marker, text: string): number {
   const following = /(?:\r?\n[ \t]*\/\/[^\r\n]*)*?(?=\r?\n(?![ \t]*\/\/ ?\+kubebuilder:rbac:))/y
   following.lastIndex = comment.end
@@ -133,7 +139,10 @@ function findMissingGroup(marker: Marker): MarkerMistake | undefined {
   }
 }
 
-/** controller-gen validates no value. What looks like syntax becomes part of a name that no request has. */
+/**
+ * Common syntax mistakes in values. controller-gen does not validate values, so the characters become part of a name
+ * that matches no request.
+ */
 const LITERAL_VALUES: readonly { pattern: RegExp; cause: string; repair(text: string): string }[] = [
   {
     pattern: /\s\/\//,
@@ -172,7 +181,10 @@ function findLiteralValue(marker: Marker): MarkerMistake | undefined {
   return undefined
 }
 
-/** A group that is nearly that of a custom resource of these files. `isGranted` tells whether another marker has the right one. */
+/**
+ * Finds an API group in a marker that is a near match of a known CRD's group. `isGranted` checks whether another marker
+ * already has the correct group.
+ */
 export function findWrongCustomGroup(
   marker: Marker,
   definitions: readonly Definition[],

@@ -1,4 +1,7 @@
-/** The markers "// +kubebuilder:rbac:…" of a Go file (controller-tools 0.21: pkg/rbac/parser.go and pkg/markers/parse.go). */
+/**
+ * Parses the "// +kubebuilder:rbac:…" markers of a Go file (controller-tools 0.21: pkg/rbac/parser.go and
+ * pkg/markers/parse.go).
+ */
 
 import type { GrantedRule } from '../../../api/request.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
@@ -22,11 +25,11 @@ export const ARGUMENT_NAMES: readonly string[] = [...Object.keys(LIST_ARGUMENTS)
 /** All spans are offsets in the file. */
 export interface Marker extends Span {
   comment: GoComment
-  /** What is written in place of `MARKER_PREFIX`. */
+  /** The prefix as written, which may be a misspelling of `MARKER_PREFIX`. */
   prefix: Span & { text: string }
   arguments: readonly MarkerArgument[]
   rule: GrantedRule
-  /** Its arguments "namespace" and "roleName". Markers with the same target become one role. */
+  /** The arguments "namespace" and "roleName". Markers with the same values become one role. */
   role: { namespace: string; roleName: string }
 }
 
@@ -43,7 +46,10 @@ export interface MarkerItem extends Span {
   text: string
 }
 
-/** With those that controller-gen ignores because of their place or a typo, and those that it rejects. */
+/**
+ * Parses all RBAC markers, including markers that controller-gen rejects, or ignores because of their position or a
+ * typo.
+ */
 export function parseMarkers(text: string): Marker[] {
   return findGoComments(text).flatMap(comment =>
     Array.from(text.slice(comment.start, comment.end).matchAll(CANDIDATE)).flatMap(match => {

@@ -1,4 +1,4 @@
-/** Rules as sets of single permissions. One rule of a generated role can come from many markers, and the reverse. */
+/** Compares rules as sets of single permissions, because markers and generated rules do not correspond one to one. */
 
 import type { GrantedRule } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
@@ -9,7 +9,10 @@ import { joinGrantedRules } from '../diff/join-rules.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { toPolicyRule } from '../model.ts'
 
-/** Rules with one verb, and one resource or URL. Names stay together. */
+/**
+ * Splits a rule into rules with one verb, and one resource or URL. resourceNames are not split. Returns [] if the rule
+ * is too large.
+ */
 export function splitGrantedRule({
   verbs = [],
   apiGroups = [],
@@ -30,7 +33,7 @@ export function splitGrantedRule({
 export const splitGrantedRules = (rules: readonly GrantedRule[]): GrantedRule[] =>
   distinctBy(rules.flatMap(splitGrantedRule), permission => JSON.stringify(permission))
 
-/** Returns whether one of the rules grants a single permission. */
+/** Returns a predicate that checks whether any of the rules grants a single permission. */
 export function createGrantTest(rules: readonly GrantedRule[]): (permission: GrantedRule) => boolean {
   const policyRules = rules.map(toPolicyRule)
   return permission => {

@@ -7,7 +7,7 @@ import { insertion, type SpanEdit } from '../../../yaml/edit/span-edit.ts'
 import type { RuleList } from '../model.ts'
 import { findMarkerArgument, LIST_ARGUMENTS, MARKER_PREFIX, type Marker } from './parse.ts'
 
-/** The line of a marker. `like` gives it its style and its role. */
+/** Formats a rule as a marker comment. The style, namespace and roleName are copied from the marker `like`. */
 export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: string }): string {
   const { namespace = '', roleName = '' } = like?.marker.role ?? {}
   const lead = like ? like.text.slice(like.marker.start, like.marker.prefix.start) : '// '
@@ -18,13 +18,13 @@ export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: s
     const items = (rule[list] ?? []).map(item => (item === '' ? coreGroup : formatMarkerItem(item)))
     return items.length > 0 ? `${name}=${items.join(';')}` : []
   })
-  const requestTarget = Object.entries({ namespace, roleName }).flatMap(([name, value]) =>
+  const roleArguments = Object.entries({ namespace, roleName }).flatMap(([name, value]) =>
     value === '' ? [] : `${name}=${value}`,
   )
-  return `${lead}${MARKER_PREFIX}${[...lists, ...requestTarget].join(',')}`
+  return `${lead}${MARKER_PREFIX}${[...lists, ...roleArguments].join(',')}`
 }
 
-/** A name from a pasted error can contain anything, also a line break. */
+/** Quotes an item if needed. A name from a pasted error can contain anything, even a line break. */
 export const formatMarkerItem = (item: string): string => (/^[\w*./-]+$/.test(item) ? item : JSON.stringify(item))
 
 /** How well a marker suits as the neighbor of a rule: 3 if it only lacks the verbs, 2 for the same resource, 1 for the same group. */
@@ -39,7 +39,10 @@ export function scoreMarkerCloseness(rule: GrantedRule, marker: Marker): number 
 const isForSameObjects = ({ verbs: _, ...wanted }: GrantedRule, { rule: { verbs, ...present } }: Marker): boolean =>
   isSameJson(wanted, present)
 
-/** Adds verbs to the marker if that is all that it lacks, and otherwise a line after it. */
+/**
+ * Returns the edit that adds a rule: it extends the marker if only the verbs differ, and otherwise inserts a new marker
+ * after it.
+ */
 export function addToMarkers(rule: GrantedRule, marker: Marker, text: string): SpanEdit {
   const verbs = findMarkerArgument(marker, 'verbs')
   const lastVerb = verbs?.items.at(-1)

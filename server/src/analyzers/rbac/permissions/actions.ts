@@ -11,7 +11,10 @@ import { toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import type { GrantedRule } from './grants.ts'
 
-/** Splits the rules of one user by verb and target. Beyond the limit, the targets of a rule stay together. */
+/**
+ * Returns a function that splits one of a user's rules into actions, each with one verb, one resource or URL, and its
+ * danger. After INPUT_LIMITS.listedPermissions actions, rules are only split by verb.
+ */
 export function createActionLister(
   grantedRules: readonly GrantedRule[],
   index: RbacIndex,

@@ -16,7 +16,7 @@ import type { IndexedBinding, Subject } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { formatDefaultGrants, grantedRuleTitle, unknownGrantReason } from './permissions.ts'
 
-/** Everyone who can send such a request, whatever user the request has. */
+/** Finds all subjects that can send the request. The request's own user is ignored. */
 export function findPermissionHolders(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
   const { fallbackVerb: verb, ...first } = asked
   const request = normalizeRequest(first)
@@ -34,6 +34,7 @@ function isAmong(known: readonly Draft[], { namespace }: RequestAttributes): (ho
     bySubject.get(formatHolderName(holder))?.some(knownHolder => covers(knownHolder, holder, namespace)) ?? false
 }
 
+/** Adds the subjects that can read the same data with another verb, such as list instead of get. */
 function withOtherVerbs(draft: HoldersDraft, request: RequestAttributes, index: RbacIndex): HoldersDraft {
   let { holders, dependsOn } = draft
   for (const verb of verbsWithSameData(request)) {
@@ -45,7 +46,10 @@ function withOtherVerbs(draft: HoldersDraft, request: RequestAttributes, index: 
   return { ...draft, holders, dependsOn }
 }
 
-/** The response to a patch or deletion of a Secret contains its data, even in a dry run. */
+/**
+ * Returns the other verbs that reveal the same data. The response to a patch or deletion of a Secret contains its data,
+ * even in a dry run.
+ */
 function verbsWithSameData({ resourceRequest, verb, apiGroup, resource, subresource }: RequestAttributes): string[] {
   if (!resourceRequest || subresource !== '') return []
   if (verb !== 'get') return verb === 'list' ? ['watch'] : verb === 'watch' ? ['list'] : []
@@ -56,6 +60,7 @@ function verbsWithSameData({ resourceRequest, verb, apiGroup, resource, subresou
   ]
 }
 
+/** Finds the subjects that have the request's verb and, if Kubernetes requires one, its additional verb. */
 function holdersOfAttributes(request: RequestAttributes, context: CheckContext, index: RbacIndex): HoldersDraft {
   const draft = {
     ...holdersOfVerb(request, index),
@@ -77,7 +82,7 @@ function holdersOfAttributes(request: RequestAttributes, context: CheckContext, 
 
 type Draft = WithLocation<Holder>
 
-/** Whether a grant applies wherever another one does, of the namespaces that are asked about. */
+/** Checks whether `holder`'s grant applies in every queried namespace in which `otherHolder`'s grant applies. */
 const covers = (holder: Draft, otherHolder: Draft, asked: string | undefined): boolean =>
   asked !== ANY_NAMESPACE || holder.grantedIn === '' || holder.grantedIn === otherHolder.grantedIn
 
@@ -85,9 +90,10 @@ const reasonsOf = (...drafts: Pick<HoldersDraft, 'dependsOn'>[]): string[] => [
   ...new Set(drafts.flatMap(draft => draft.dependsOn)),
 ]
 
-/** Whether it is not for a controller of Kubernetes, which would be a long list. */
+/** Excludes the grants of Kubernetes' built-in controllers, which would make the list long. */
 const isForPeople = ({ roleName }: DefaultGrant): boolean => !roleName.startsWith('system:controller:')
 
+/** Finds the subjects whose bindings allow exactly this request, except subjects for which `isKnown` is true. */
 function holdersOfVerb(
   request: RequestAttributes,
   index: RbacIndex,

@@ -71,7 +71,7 @@ function permissionOf(
     subject: formatSubject(subject, binding.namespace),
     by: grantedRuleTitle(given, effective),
     via: binding.title,
-    ...standingOf({ binding, given, effective }),
+    ...locateGrantedRule({ binding, given, effective }),
   }
 }
 
@@ -80,7 +80,7 @@ export const grantedRuleTitle = (given: GrantedRole, { index }: EffectiveRule): 
   given.role ? `${given.title} rules[${index}]` : given.title
 
 /** The place of the rule if it is in the files, otherwise of the binding. */
-function standingOf({
+function locateGrantedRule({
   binding,
   given,
   effective,
@@ -91,7 +91,7 @@ function standingOf({
     : { object: binding.object, at: atEntry([...binding.model.path, 'roleRef']) }
 }
 
-/** For `dependsOn`: either the rules of the role are unknown, or who has them. */
+/** Describes why a grant is uncertain, for `dependsOn`: the binding is templated, or its role's rules are unknown. */
 export function unknownGrantReason({ binding, subject, given }: MatchedSubject & { given: GrantedRole }): string {
   const who = formatSubject(subject, binding.namespace)
   return given.complete

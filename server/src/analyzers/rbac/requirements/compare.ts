@@ -28,7 +28,7 @@ export interface Grants {
 export interface ComparedPermission {
   requirement: Requirement
   request: ApiRequest
-  /** It is unknown if the files do not grant it, but something that they do not show may. */
+  /** 'unknown' if the files do not grant the permission, but an object outside them may. */
   status: 'granted' | 'missing' | 'unknown'
 }
 
@@ -67,7 +67,10 @@ function listRequests({ apiGroups = [], resources = [], verbs = [] }: GrantedRul
   return requestTargets.flatMap(requestTarget => verbs.map(verb => ({ user, verb, ...requestTarget })))
 }
 
-/** With `acceptsAnyName`, a name also counts for "create". That is the problem of rbac/resource-names-nameless. */
+/**
+ * Checks whether the grantee can send the request. With `acceptsAnyName`, a rule with resourceNames counts, even for
+ * "create"; rbac/resource-names-nameless reports that mistake.
+ */
 function isGranted(request: ApiRequest, { acceptsAnyName }: Requirement, grantee: Grantee): boolean {
   const { groups, index } = grantee
   const attributes = normalizeRequest({ ...request, groups: [...groups] })

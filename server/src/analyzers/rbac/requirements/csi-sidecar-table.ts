@@ -9,7 +9,7 @@ import type { Minor } from '../../../kubernetes/version.ts'
 export interface Sidecar {
   /** The last part of the image's name. The first is upstream's. */
   images: readonly [string, ...string[]]
-  /** The first and last minor version of each major version that was read. Other tags are unknown. */
+  /** For each major version, the range of minor versions whose source code was reviewed. Other tags are not checked. */
   releases: Readonly<Record<number, readonly [first: number, last: number]>>
   needs: readonly SidecarNeed[]
 }

@@ -1,4 +1,4 @@
-/** The requirements of a standard CSI sidecar follow from its image, version and flags. */
+/** Derives the required permissions of a standard CSI sidecar from its image, version and flags. */
 
 import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { expandVariable, hasKubeconfig, parseGoBool, readFlags } from '../../../cluster/read-flags.ts'
@@ -43,7 +43,10 @@ function isAtLeast(version: string, minimum: string): boolean {
 const toRequirements = ({ rules, isInOwnNamespace, consequence, source }: SidecarNeed, namespace: string) =>
   rules.map((rule): Requirement => ({ rule, scope: isInOwnNamespace ? { namespace } : 'cluster', consequence, source }))
 
-/** Of repeated flags, the last one counts. Repeated feature gates add up. */
+/**
+ * Reads a sidecar's flags and feature gates. If a flag is repeated, the last value wins. Repeated --feature-gates flags
+ * are merged.
+ */
 function readSettings(context: ContainerContext): SidecarSettings {
   const { container, workload, version } = context
   const flags = readFlags(container)
@@ -72,7 +75,10 @@ function readSettings(context: ContainerContext): SidecarSettings {
   }
 }
 
-/** A workload that names no CSIDriver may belong to any of them. Without a CSIDriver, Kubernetes attaches. */
+/**
+ * Checks whether the workload's CSIDriver requires attaching. If the workload names no CSIDriver, all CSIDrivers must
+ * require it. Without any CSIDriver, attaching is the default.
+ */
 function isAttachRequired({ workload, cluster }: ContainerContext): boolean {
   const { drivers } = cluster()
   const texts = readPodTexts(workload).containers.flatMap(container => container.texts)

@@ -33,5 +33,8 @@ export function listAccountDenials(user: string, grants: Grants, version: Minor)
   return workloads.flatMap(workload => listWorkloadDenials(workload, grants, version))
 }
 
-/** Includes replaced workloads, because a patch that its kustomization does not use has the name of the real workload. */
+/**
+ * Includes workloads that are shadowed by another with the same name, because an unused kustomize patch can shadow the
+ * real workload.
+ */
 const groupWorkloadsByUser = ({ writtenWorkloads }: ManifestCluster) => groupBy(writtenWorkloads, userOfWorkload)

@@ -1,6 +1,7 @@
 /**
- * Since controller-runtime v0.23.0, `mgr.GetEventRecorder(name)` writes events to the group events.k8s.io. The deprecated
- * `GetEventRecorderFor` writes to the core group, so projects change the call and forget the role.
+ * Detects Go code that needs permissions on events.k8s.io. Since controller-runtime v0.23.0,
+ * `mgr.GetEventRecorder(name)` writes events to that group. The deprecated `GetEventRecorderFor` writes to the core
+ * group, so projects change the call and forget the role.
  */
 
 import type { Span } from '../../../yaml/tree.ts'

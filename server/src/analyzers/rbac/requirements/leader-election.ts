@@ -1,4 +1,4 @@
-/** A program that elects a leader needs a Lease. */
+/** Detects containers with leader election enabled, which need permissions on a Lease. */
 
 import { expandVariable, findElectionFlag, hasKubeconfig, readFlags } from '../../../cluster/read-flags.ts'
 import { LEASE_RULE } from '../names.ts'
@@ -14,7 +14,10 @@ const LEASE: Omit<Requirement, 'scope'> = {
   acceptsAnyName: true,
 }
 
-/** Returns the election of a container, if its namespace is known. Of repeated flags, the last one counts. */
+/**
+ * Returns the Lease requirement of a container with a leader election flag, if the Lease's namespace is known. If a
+ * flag is repeated, the last value wins.
+ */
 export function findLeaderElection({ container, containers, workload }: ContainerContext): Program | undefined {
   const electionFlag = findElectionFlag(container)
   if (!electionFlag || containers.some(hasKubeconfig)) return undefined

@@ -5,7 +5,7 @@ import type { StructReader } from '../../../objects/struct-reader.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Requirement } from './requirement.ts'
 
-/** A container, with all that a source can ask about it. */
+/** The input of a `RequirementSource`: a container and its context. */
 export interface ContainerContext {
   container: StructReader
   /** All containers of the pod, including this one. */
@@ -16,9 +16,9 @@ export interface ContainerContext {
   cluster(): ManifestCluster
 }
 
-/** A program that a source recognizes in a container. */
+/** Software that a `RequirementSource` recognizes in a container, with the permissions that it needs. */
 export interface Program {
-  /** The subject of a message: "csi-provisioner 5". */
+  /** The name in messages: "csi-provisioner 5". */
   name: string
   /** The image or flag that identifies it. */
   path: Path

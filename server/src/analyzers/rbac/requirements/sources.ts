@@ -6,7 +6,10 @@ import { findCsiSidecar } from './csi-sidecars.ts'
 import { findLeaderElection } from './leader-election.ts'
 import type { Program, RequirementSource } from './program.ts'
 
-/** If several sources recognize a container, the first that misses a permission gives the warning its name and place. */
+/**
+ * In order of precedence: the first source with a missing permission determines the warning's program name and
+ * location.
+ */
 const SOURCES: readonly RequirementSource[] = [findCsiSidecar, findLeaderElection]
 
 /** Lists the programs of each container that has any. */

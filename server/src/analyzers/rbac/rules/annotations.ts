@@ -4,7 +4,7 @@ import annotationLeftOver from './annotation-left-over.ts'
 import annotationValue from './annotation-value.ts'
 import annotationWithoutEffect from './annotation-without-effect.ts'
 
-/** Advice about annotations of well-known tools, in alphabetical order of the files. */
+/** The lint rules for annotations of well-known tools, in alphabetical order. */
 export const annotationRules: readonly Rule<RbacContext>[] = [
   annotationLeftOver,
   annotationValue,

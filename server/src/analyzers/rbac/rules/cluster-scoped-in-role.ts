@@ -23,7 +23,7 @@ const inRole = defineCheck<RbacContext>()({
     namespaces: 'A Role covers only its own namespace. To {verbs} {item}, use a ClusterRole and a ClusterRoleBinding.',
   },
   check(context, { report, memo }) {
-    // The model only guesses a kind that a template fills in.
+    // Uses `object.kind`, because `model.kind` is only a guess if the kind is templated.
     if (context.object.kind !== 'Role') return
     for (const roleRule of listResourceRules(context)) {
       const { rule } = roleRule
@@ -35,7 +35,7 @@ const inRole = defineCheck<RbacContext>()({
         const verbs = namespacedVerbs
           ? rule.verbs.filter(verb => verb !== '*' && !namespacedVerbs.has(verb))
           : rule.verbs
-        // The problem of a resource also covers its subresources.
+        // A subresource is not reported in addition to its resource.
         if (verbs.length === 0 || (item.includes('/') && (namespacedVerbs || listed.has(withoutSubresource(item)))))
           return
         const isWhole = verbs.length === rule.verbs.length
@@ -73,9 +73,9 @@ const throughRoleBinding = defineCheck<RbacContext>()({
     const { role, rules: effective } = index.roleOf(toLocatedObject(object, model))
     if (!role || role.model.incomplete) return
     const rules = effective.map(({ rule }) => rule)
-    const lost = rules.flatMap(rule => lostOf(rule).map(item => ({ rule, item })))
+    const lost = rules.flatMap(rule => listClusterScopedEntries(rule).map(item => ({ rule, item })))
     if (lost.length === 0) return
-    const isAll = rules.every(isLost)
+    const isAll = rules.every(isEntirelyClusterScoped)
     const writtenRule = lost.find(({ rule }) => role.model.rules.includes(rule))?.rule
     if (!isAll && (!writtenRule || index.bindingsOf(role).some(({ namespace }) => namespace === ''))) return
     const what = joinShortList([...new Set(lost.map(({ item }) => item))], 'and')
@@ -87,11 +87,11 @@ const throughRoleBinding = defineCheck<RbacContext>()({
   },
 })
 
-const isLost = (rule: PolicyRule): boolean =>
-  !rule.incomplete && lostOf(rule).length === rule.resources.length + rule.nonResourceURLs.length
+const isEntirelyClusterScoped = (rule: PolicyRule): boolean =>
+  !rule.incomplete && listClusterScopedEntries(rule).length === rule.resources.length + rule.nonResourceURLs.length
 
 /** The resources and URLs of a rule that are not in a namespace. */
-const lostOf = (rule: PolicyRule): string[] => [
+const listClusterScopedEntries = (rule: PolicyRule): string[] => [
   ...rule.nonResourceURLs,
   ...(hasTooManyResourcePairs(rule) ? [] : rule.resources).filter(
     item => isClusterScopedItem(rule, item) && !findNamespacedVerbs(rule, item),

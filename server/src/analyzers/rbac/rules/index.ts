@@ -4,5 +4,5 @@ import { sdewanRules } from '../sdewan/rules/index.ts'
 import { annotationRules } from './annotations.ts'
 import { rbacRules } from './rbac.ts'
 
-/** Advice about roles, bindings and service accounts, in the order of their names. */
+/** All lint rules for roles, bindings and service accounts. */
 export const rules: readonly Rule<RbacContext>[] = [...rbacRules, ...annotationRules, ...sdewanRules]

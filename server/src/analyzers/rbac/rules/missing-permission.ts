@@ -51,7 +51,7 @@ const attacherExample = (patched: string): string =>
     CONTROLLER,
   )
 
-/** It has no check for roles and bindings, because it reports at workloads and in Go files. */
+/** `checks` is empty, because the findings are reported at workloads and in Go files, not at roles or bindings. */
 const rule = defineRule<RbacContext>()({
   id: 'rbac/missing-permission',
   severity: 'warning',
@@ -89,7 +89,10 @@ function createDenialLookup(deployed: DeployedObjects) {
   )
 }
 
-/** Drops a generic program if the warning for a sidecar, or for an earlier container, has all that it lacks. */
+/**
+ * Drops the warning for a generic program (leader election) if its missing permissions are all reported for a sidecar
+ * or an earlier container.
+ */
 function withoutRepeatedCauses(denials: readonly UnmetRequirements[]): UnmetRequirements[] {
   const listRequests = ({ missing }: UnmetRequirements) => missing.map(({ request }) => formatRequest(request))
   const kept = denials.filter(({ program }) => !program.isGeneric)

@@ -21,7 +21,7 @@ import unknownVerb from './unknown-verb.ts'
 import verbWithoutMeaning from './verb-without-meaning.ts'
 import wrongSubjectKind from './wrong-subject-kind.ts'
 
-/** Advice about what roles grant, and who gets it, in alphabetical order. */
+/** The lint rules for permissions and subjects, sorted by id. */
 export const rbacRules: readonly Rule<RbacContext>[] = [
   aggregatedRulesOverwritten,
   aggregationLabel,

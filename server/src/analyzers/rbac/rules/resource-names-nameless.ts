@@ -68,7 +68,10 @@ export default defineRule<RbacContext>()({
   },
 })
 
-/** Client libraries watch a single object with the field selector. People who run "kubectl get" do not. */
+/**
+ * Checks whether the role's nearest binding has only service accounts. Their client libraries watch a single object
+ * with the field selector, unlike people who run "kubectl get".
+ */
 function isForServiceAccounts({ object, context, model }: RbacContext): boolean {
   const bindings = isRoleModel(model)
     ? findNearestBindings(toLocatedObject(object, model), getDeployedRbacIndex(object, context))

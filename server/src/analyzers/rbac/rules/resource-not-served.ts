@@ -70,7 +70,7 @@ interface UnservedItem extends RuleOfRole, UnservedTime {
   group?: string
 }
 
-/** Leaves out resources that moved to another group; for `shared`. */
+/** Returns the entries that this version does not serve, except resources that moved to another group. */
 const unservedItems = ({ memo }: AccessLists<RuleResources>, minor: Minor): UnservedItem[] => [
   ...memo(findFaultyResources).flatMap(faultyItem => ofLivingGroup(faultyItem, minor)),
   ...memo(findAbsentResources).flatMap(absentItem => (absentItem.home ? [] : ofAbsentGroup(absentItem, minor))),

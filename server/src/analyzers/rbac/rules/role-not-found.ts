@@ -80,7 +80,7 @@ export default defineRule<RbacContext>()({
   },
 })
 
-/** In these files, a role may have been renamed without its binding. */
+/** Returns the files with an unbound role, which may have been renamed without its binding. */
 const filesWithUnboundRole = memoizeByObject(
   (index: RbacIndex) => new Set(index.roles.flatMap(role => (isUnbound(role, index) ? role.object.uri : []))),
 )
@@ -104,7 +104,10 @@ const setTo = (path: Path, value: string): FixPlan => ({
 /** Why the files do not have the role of a binding, and the similar role that they have. */
 type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: IndexedRole } | { why: 'none' }
 
-/** undefined if the role exists, may exist, or is a default role, or if the files have no role of its kind. */
+/**
+ * Diagnoses why a binding's role is not found: wrong kind, wrong namespace, or a similar name. Returns undefined if the
+ * role exists, may exist, or is a default role, or if the files have no role of its kind.
+ */
 function missingRole(
   binding: AnyBinding,
   isNear: (otherObject: KubernetesObject) => boolean,
@@ -115,14 +118,14 @@ function missingRole(
   if (mayBeInGap(deployed.cluster, [kind], kind === 'Role' ? binding.metadata.namespace : '')) return undefined
   const known = deployed.memo(indexKnownRoles)
   const named = known.byName.get(name) ?? []
-  if (named.some(role => canGive(binding, role)) || matchesTemplatedRoleName(known, kind, name)) return undefined
+  if (named.some(role => canReferTo(binding, role)) || matchesTemplatedRoleName(known, kind, name)) return undefined
   if (deployed.cluster.memo(openShiftRoleNames).has(name)) return undefined
-  const ofOtherKind = named.find(role => canGive(withKind(binding, role.model.kind), role))
+  const ofOtherKind = named.find(role => canReferTo(withKind(binding, role.model.kind), role))
   if (ofOtherKind) return { why: 'kind', other: ofOtherKind }
   const elsewhere = kind === 'Role' ? named.find(role => role.model.kind === 'Role') : undefined
   if (elsewhere) return { why: 'namespace', other: elsewhere }
-  const given = known.candidates.filter(role => canGive(binding, role))
-  // A role that the API server rejects has to change its own name.
+  const given = known.candidates.filter(role => canReferTo(binding, role))
+  // Never suggest an invalid name, because that role itself must be renamed.
   const isValid = ({ model }: IndexedRole) => isPathSegmentName(model.metadata.name)
   const renamed = given.filter(
     role =>
@@ -131,7 +134,7 @@ function missingRole(
       isValid(role) &&
       isUnbound(role, deployed.memo(indexDeployedRbac)),
   )
-  // A name that is part of several others, such as "reader", does not point to one of them.
+  // A name such as "reader" that is part of several role names is ambiguous, and gets no suggestion.
   const near =
     given.find(role => isNameTypo(name, role.model.metadata.name) && isValid(role)) ??
     (renamed.length === 1 && renamed[0])
@@ -144,8 +147,11 @@ const withKind = <Binding extends AnyBinding>(binding: Binding, kind: string): B
   roleRef: { ...binding.roleRef, kind },
 })
 
-/** Compares namespaces only if both are set: files that are applied with "-n" do not set them. */
-function canGive({ roleRef, metadata }: AnyBinding, { model }: IndexedRole): boolean {
+/**
+ * Checks whether the role's kind and namespace fit the binding. Namespaces are compared only if both are set, because
+ * files that are applied with "-n" omit them.
+ */
+function canReferTo({ roleRef, metadata }: AnyBinding, { model }: IndexedRole): boolean {
   if (model.kind !== roleRef.kind) return false
   if (model.kind === 'ClusterRole') return true
   const roleNamespace = model.metadata.namespace

@@ -74,7 +74,9 @@ export default defineRule<RbacContext>()({
   },
 })
 
-/** Whether a binding already names it: then the name without an account is more likely that of another one. */
+/**
+ * Checks whether the account already has a binding. If so, the unresolved subject probably means a different account.
+ */
 const isBound = ({ name, namespace }: KnownAccount, { boundUser }: RbacIndex): boolean =>
   boundUser(`system:serviceaccount:${namespace}:${name}`).length > 0
 
@@ -83,7 +85,10 @@ const isUnknownText = (text: string): boolean => text === '' || hasPlaceholder(t
 const isCertain = ({ kind, name, incomplete }: Subject, namespace: string): boolean =>
   kind === 'ServiceAccount' && !incomplete && name !== 'default' && !isUnknownText(name) && !isUnknownText(namespace)
 
-/** The accounts of one program often share a prefix, so that only points to the one account of a namespace. */
+/**
+ * Finds the accounts whose name differs by a typo, a prefix or a suffix. An application's accounts often share a
+ * prefix, so a prefix or suffix only counts if the namespace has exactly one account.
+ */
 const findSimilar = (
   written: string,
   accounts: readonly KnownAccount[],
@@ -94,7 +99,7 @@ const findSimilar = (
       ({ name, object }) =>
         isNameTypo(written, name) || (accounts.length === 1 && isNameVariant(written, name) && isNear(object)),
     )
-    // An account that the API server rejects has to change its own name.
+    // Never suggest an invalid name, because that account itself must be renamed.
     .filter(({ name }) => isDns1123Subdomain(name))
 
 const namespacePath = ({ path, namespace }: Subject): Path => [...path, namespace === '' ? 'name' : 'namespace']

@@ -24,14 +24,14 @@ const resourceVerb = defineCheck<RbacContext>()({
     unknown: 'No request has the verb "{verb}", so it {matches} nothing unless another program checks for it.',
   },
   check(context, { report }) {
-    // Verbs of its own on custom resources show that the role is for a program that checks such verbs.
+    // Custom verbs on custom resources suggest that an application checks its own verbs.
     const hasOwnVerbs = listResourceRules(context).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
     for (const { rule, role } of listResourceRules(context)) {
       rule.verbs.forEach((verb, index) => {
         if (isKnownVerb(verb) || hasPlaceholder(verb)) return
         const fault = diagnoseVerbMistake(verb, 'resource', isKnownVerb)
-        // "connect" is an admission operation, and no authorizer checks it.
-        // Programs name their own permissions like this.
+        // Applications use "view" and "apply" as custom verbs. "connect" also counts as unknown: it is an admission
+        // operation, and no authorizer checks it.
         const isOwnWord = isCustom(rule) && (verb === 'view' || verb === 'apply')
         const why = fault.why === 'permission' || fault.why === 'object-verb' || isOwnWord ? 'unknown' : fault.why
         const isGranted = why === 'other-word' && isSuggestionGranted(role, rule, fault, verb)
@@ -48,7 +48,7 @@ const resourceVerb = defineCheck<RbacContext>()({
   },
 })
 
-/** Whether the role also has what a word such as "describe" or "exec" means. */
+/** Checks whether the role already grants the real verbs behind a word such as "describe" or "exec". */
 function isSuggestionGranted({ rules }: AnyRole, rule: PolicyRule, { verbs, on }: VerbMistake, word: string): boolean {
   const candidates = on === undefined ? [rule] : rules.filter(otherRule => otherRule.resources.includes(on))
   const needed = word === 'describe' ? ['get'] : on === undefined ? verbs : verbs.slice(-1)

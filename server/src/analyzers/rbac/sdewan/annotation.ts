@@ -95,7 +95,7 @@ function readJson(object: KubernetesObject, path: Path, node: ScalarNode): Annot
   }
 }
 
-/** Used if characters of the value cannot be mapped to the document: the place is the whole value. */
+/** Maps a span in the JSON to the document. Falls back to the whole value if its characters cannot be mapped. */
 const placeIn = (path: Path, node: ScalarNode, scalar: ScalarText | undefined, inside: Path, span: Span): Place => ({
   path,
   part: 'value',

@@ -29,8 +29,8 @@ export interface AnnotatedRole {
 }
 
 /**
- * The objects in the same files; undefined if the object is checked alone. They are only read when they are needed,
- * because a check that did not need them is not repeated when they change.
+ * Returns a lazy view of the target's roles and bindings; undefined if the object is checked alone. A check that never
+ * reads them is not rerun when they change.
  */
 export function createBucketCluster(context: RbacContext): BucketCluster | undefined {
   const { deployed, bucketPermission } = context.context
@@ -70,7 +70,7 @@ function permittedBuckets(roles: readonly AnnotatedRole[], resource: string): st
   return [...new Set(values)].filter(value => value !== '' && !isBucketPattern(value))
 }
 
-/** The object's own place in the index. */
+/** Returns the index entry of the checked object, if it is a role. */
 export function findIndexedRole({ index }: BucketCluster, { object }: RbacContext): IndexedRole | undefined {
   const indexed = index.placeOf(object)
   return indexed && isIndexedRole(indexed) ? indexed : undefined

@@ -28,13 +28,13 @@ export interface ReviewedEntry extends EvaluatedKey {
   entry: BucketEntry
 }
 
-/** Computed once for all rules of an object: `shared(bucketReview)`. */
+/** Builds the context that an object's label-permission rules share. Call it through `memo`. */
 export function createBucketContext(context: RbacContext, _version?: Minor): BucketContext {
   const names = resolveBucketNames(context.context.bucketPermission)
   const annotation = readBucketAnnotation(context.object, names.annotation)
   const role = isRoleModel(context.model) ? context.model : undefined
-  const isTold = annotation?.state === 'read' || annotation?.state === 'misshapen'
-  const entries = isTold
+  const isValidJson = annotation?.state === 'read' || annotation?.state === 'misshapen'
+  const entries = isValidJson
     ? annotation.entries.filter(({ lost }) => !lost).map(entry => ({ entry, ...evaluateBucketKey(entry.key, names) }))
     : []
   return {

@@ -10,7 +10,10 @@ import { resolveBucketNames } from './names.ts'
 export const isGuardedObject = ({ apiVersion = '' }: KubernetesObject, given?: Partial<BucketPermission>): boolean =>
   apiVersion.startsWith(`${resolveBucketNames(given).group}/`)
 
-/** Whether any webhook guards the object: such objects are the only ones here that have another group and kind than RBAC's. */
+/**
+ * Recognizes a guarded object without the webhook's settings. Among this analyzer's objects, only guarded objects have
+ * neither an RBAC group nor an RBAC kind.
+ */
 export const isGuardedByAnyWebhook = ({ apiVersion = '', kind = '' }: KubernetesObject): boolean =>
   apiVersion.includes('/') && !apiVersion.startsWith(`${RBAC_GROUP}/`) && !NAMES.includes(kind)
 

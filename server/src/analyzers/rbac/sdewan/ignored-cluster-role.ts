@@ -14,7 +14,7 @@ import type { AnnotatedRole, BucketCluster } from './bucket-cluster.ts'
 export interface IgnoredClusterRole {
   name: string
   namespace: string
-  /** The Role with the same name that is read instead. */
+  /** Whether a Role with the same name exists, which the webhook reads instead. */
   shadow: boolean
   related: RelatedPath[]
   fixes: FixPlan[]
@@ -68,7 +68,10 @@ function copyFix(
   ]
 }
 
-/** The rules then apply in all namespaces, and service accounts need an explicit namespace. */
+/**
+ * Returns the fix that turns the RoleBinding into a ClusterRoleBinding. Service account subjects then need an explicit
+ * namespace.
+ */
 function clusterBindingFix({ metadata, subjects }: RoleBinding, { path }: KubernetesObject): FixPlan {
   const namespace = metadata.namespace || 'default'
   const accounts = subjects.filter(subject => subject.kind === 'ServiceAccount' && subject.namespace === '')

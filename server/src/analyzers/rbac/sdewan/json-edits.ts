@@ -16,7 +16,7 @@ export const atEntryKey = (annotation: Annotation, { inside, node }: BucketEntry
   annotation.at(inside, node.key)
 
 /** Removes entries or items together with their commas; `gone` is in ascending order. */
-function without(parts: readonly Span[], gone: readonly number[]): SpanEdit[] {
+function removeJsonItems(parts: readonly Span[], gone: readonly number[]): SpanEdit[] {
   const edits: SpanEdit[] = []
   for (let i = 0; i < gone.length; i++) {
     const first = gone[i] as number
@@ -33,7 +33,7 @@ function without(parts: readonly Span[], gone: readonly number[]): SpanEdit[] {
 
 export const removeBucketEntries = ({ json }: Annotation, entries: readonly BucketEntry[]): SpanEdit[] =>
   json?.type === 'mapping'
-    ? without(
+    ? removeJsonItems(
         json.entries,
         entries.map(({ index }) => index),
       )
@@ -43,7 +43,7 @@ export const removeBucketEntry = (annotation: Annotation, entry: BucketEntry): S
   removeBucketEntries(annotation, [entry])
 
 export const removeBucketValue = ({ list }: BucketEntry, { index }: BucketValue): SpanEdit[] =>
-  list ? without(list.items, [index]) : []
+  list ? removeJsonItems(list.items, [index]) : []
 
 /** A part of the JSON as written. */
 export const jsonTextAt = ({ text }: Annotation, { start, end }: Span): string => text.slice(start, end)

@@ -60,12 +60,15 @@ function typoIn(key: string, names: BucketNames): WrongKey {
   return suggestion === undefined ? { type: 'unknown', suggestion: [] } : { type: 'typo', suggestion: [suggestion] }
 }
 
-const works = (key: string, names: BucketNames): boolean =>
+const matchesAnyResource = (key: string, names: BucketNames): boolean =>
   filterByBucketPattern(key, bucketResources(names)).length > 0
 
-/** A mistake of this type, if the rest of the key works or has only mistakes that can be corrected. */
+/**
+ * Returns a mistake of this type with its suggestion, if the partly corrected key `rest` matches a resource or can be
+ * corrected further.
+ */
 function withRest(type: WrongKey['type'], rest: string, names: BucketNames): WrongKey | undefined {
-  if (works(rest, names)) return { type, suggestion: [rest] }
+  if (matchesAnyResource(rest, names)) return { type, suggestion: [rest] }
   const next = mistakeIn(rest, names)
   if (!next?.suggestion.length) return undefined
   return next.type === 'glob' ? next : { type, suggestion: next.suggestion }
@@ -101,7 +104,7 @@ function isGroup(written: string, { group }: BucketNames): boolean {
 /** A plural with uppercase letters, a kind, or a singular. */
 function suggestWord(key: string, names: BucketNames): WrongKey | undefined {
   const lower = key.toLowerCase()
-  if (lower !== key && works(lower, names)) return { type: 'case', suggestion: [lower] }
+  if (lower !== key && matchesAnyResource(lower, names)) return { type: 'case', suggestion: [lower] }
   const plural = isBucketPattern(key) ? undefined : suggestPlural(key, names)
   return plural === undefined ? undefined : { type: 'singular', suggestion: [plural] }
 }
@@ -112,15 +115,19 @@ const FOREIGN = /[[\]{}()^$|!\\.+,]/
 function globIn(key: string, names: BucketNames): WrongKey | undefined {
   const character = FOREIGN.exec(key)?.[0]
   if (character === undefined) return undefined
-  return { type: 'glob', character, suggestion: suggestGlob(key).filter(suggestedKey => works(suggestedKey, names)) }
+  return {
+    type: 'glob',
+    character,
+    suggestion: suggestGlob(key).filter(suggestedKey => matchesAnyResource(suggestedKey, names)),
+  }
 }
 
 /** The name of a resource is a DNS label. */
 const MAX_RESOURCE_LENGTH = 63
 
 /**
- * Keys with supported patterns that are equivalent to a shell pattern, a filepath.Match pattern or a regular expression;
- * [] if there are none, or too many to read. No "*" is added: a character class becomes its letters, or "?".
+ * Translates a shell pattern, filepath.Match pattern or regular expression into equivalent keys that use only * and ?.
+ * Returns [] if there are none, or too many. No "*" is added: a character class becomes its letters, or "?".
  */
 function suggestGlob(key: string): string[] {
   if (key.length > DISPLAY_LIMITS.items * MAX_RESOURCE_LENGTH) return []

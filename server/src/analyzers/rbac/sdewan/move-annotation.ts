@@ -7,8 +7,8 @@ import { nodeToValue } from '../../../yaml/value.ts'
 import { mappingAtKey } from './annotation.ts'
 
 /**
- * Moves an entry of the metadata to `to`, "annotations" or "labels", and creates that if needed: by renaming the
- * mapping around the entry, if it contains nothing else.
+ * Returns the changes that move the entry at `from` into metadata.annotations or metadata.labels. A missing destination
+ * is created, by renaming the entry's parent mapping if that has no other entry.
  */
 export function moveMetadataEntry(object: KubernetesObject, to: 'annotations' | 'labels', from: Path): Change[] {
   const metadata = mappingAtKey(object.root, 'metadata')

@@ -41,7 +41,7 @@ export function resolveBucketNames(given: Partial<BucketPermission> | undefined)
 /** Callers without type checks may pass anything. */
 const nameIn = (given: unknown): string | undefined => (typeof given === 'string' && given !== '' ? given : undefined)
 
-/** Guarded or not. */
+/** Returns all resources of the webhook's API group, guarded or not. */
 export const bucketResources = ({ resources, unguarded }: BucketNames): readonly string[] => [
   ...resources,
   ...unguarded,

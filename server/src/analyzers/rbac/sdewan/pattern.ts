@@ -28,7 +28,7 @@ export function matchesBucketPattern(pattern: string, text: string): boolean {
   return at === runes.length
 }
 
-/** Whether a pattern matches all that another one does. A `?` does not cover a star. */
+/** Checks whether `pattern` matches every string that `otherPattern` matches. A `?` does not cover a star. */
 export const bucketPatternCovers = (pattern: string, otherPattern: string): boolean =>
   pattern.includes('?') && otherPattern.includes('*')
     ? pattern === otherPattern

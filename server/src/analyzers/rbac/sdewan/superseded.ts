@@ -11,7 +11,10 @@ export type SupersededErrors = ReadonlyMap<string, ApiServerVerdict>
 
 export const serializePathKey = (path: Path): string => JSON.stringify(path)
 
-/** The findings without those that a rule about the annotation reports instead, and the removed errors. */
+/**
+ * Removes the generic kube-apiserver errors about the permission annotation, which the sdewan rules report with better
+ * messages. `verdicts` has the removed errors, keyed by path.
+ */
 export function removeSupersededFindings(
   findings: readonly Finding[],
   object: KubernetesObject,

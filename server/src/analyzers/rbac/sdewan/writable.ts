@@ -12,7 +12,10 @@ import { grantsWrites, ruleHasGuardedGroup } from './own-resources.ts'
 /** How the webhook limits a rule that is granted in a namespace ("" for all): "writable buckets: ward and lab". */
 export type BucketLimits = (rule: PolicyRule, namespace: string) => string[]
 
-/** The annotations of all the user's roles count, not only that of the role with the rule. */
+/**
+ * Returns a function that describes which buckets the user can write with a rule. The annotations of all the user's
+ * roles count, not only the annotation of the rule's own role.
+ */
 export function createBucketLimits(
   user: string,
   groups: readonly string[],

@@ -13,7 +13,7 @@ export interface NamedRule {
   span: Span
 }
 
-/** A comment that starts with "whichrule" but is unknown. */
+/** A comment that starts with "whichrule-" but is not a known directive. */
 export interface UnknownComment {
   scope: 'unknown'
   word: NamedRule
@@ -25,7 +25,10 @@ const SCOPES: ReadonlyMap<string, SuppressionComment['scope']> = new Map([
   ['whichrule-disable', 'document'],
 ])
 
-/** `# whichrule-disable-next-line RULE, RULE -- why`; undefined for every ordinary comment. */
+/**
+ * Parses a comment such as `# whichrule-disable-next-line RULE, RULE -- reason`. Returns undefined for ordinary
+ * comments.
+ */
 export function readSuppression(comment: Comment): SuppressionComment | UnknownComment | undefined {
   if (!comment.text.includes(PREFIX)) return undefined
   const [first, ...rest] = wordsOf(comment)
@@ -56,7 +59,10 @@ export function isOwnLine(comment: Comment, text: string): boolean {
   return before === undefined || before === '\n' || before === '\r'
 }
 
-/** The comment with the spaces before it, and with its line break if nothing else is on the line. */
+/**
+ * Returns the span to delete to remove a comment. It includes leading spaces, and the line break if nothing else is on
+ * the line.
+ */
 export function spanWithLine(comment: Comment, text: string): Span {
   const start = blankStart(comment, text)
   if (!isOwnLine(comment, text)) return { start, end: comment.end }

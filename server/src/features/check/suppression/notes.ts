@@ -42,16 +42,16 @@ export function notesOnComment(item: SuppressionComment | UnknownComment): Suppr
 export function notesOnRule(
   entry: SuppressionEntry,
   { ruleIds, text }: { ruleIds: ReadonlySet<string>; text: string },
-  broken: boolean,
+  hasSyntaxError: boolean,
 ): SuppressionNote[] {
   if (entry.used) return []
   if (!ruleIds.has(entry.id)) return [unknownRule(entry, ruleIds)]
-  if (broken) return []
+  if (hasSyntaxError) return []
   const message = cannotBeDisabled(entry.id)
     ? `"${entry.id}" cannot be disabled by a comment.`
     : `The comment is not needed: "${entry.id}" reports nothing ${entry.line === undefined ? 'in this document' : 'on the next line'}.`
   const tags = ['unnecessary'] as const
-  const fix = removal(entry, text)
+  const fix = createRemovalFix(entry, text)
   return [{ rule: 'suppression/unused', severity: 'hint', message, span: entry.span, tags, ...(fix && { fix }) }]
 }
 
@@ -67,8 +67,8 @@ function unknownRule(entry: SuppressionEntry, ruleIds: ReadonlySet<string>): Sup
   }
 }
 
-/** Only if the comment names no other rules. */
-function removal(entry: SuppressionEntry, text: string): SuppressionNote['fix'] {
+/** Returns a fix that removes the comment, unless the comment also names other rules. */
+function createRemovalFix(entry: SuppressionEntry, text: string): SuppressionNote['fix'] {
   if (entry.from.rules.length > 1) return undefined
   return { title: 'Remove the comment', span: spanWithLine(entry.from.comment, text), newText: '' }
 }

@@ -2,7 +2,7 @@ import type { Comment } from '../../../yaml/tree.ts'
 import { cannotBeDisabled, isOwnLine, readSuppression, type SuppressionComment } from './comment.ts'
 import { notesOnComment, notesOnRule, type SuppressionEntry, type SuppressionNote } from './notes.ts'
 
-/** How to read the caller's problems. Lines are numbered as by `lineOf`. */
+/** Accessors for the caller's problem type. Line numbers must match those of `lineOf`. */
 export interface Suppressible<P> {
   rule(problem: P): string
   line(problem: P): number
@@ -13,8 +13,8 @@ export interface Suppressible<P> {
 }
 
 /**
- * Removes the problems that a comment in their document disables, and reports comments without effect. Syntax errors, and
- * problems with the configuration or with these comments, stay.
+ * Removes the problems that a comment in their document disables, and reports comments that have no effect. Syntax
+ * errors and problems with the configuration or with Whichrule's comments cannot be suppressed.
  */
 export function applySuppressions<P>(
   comments: readonly Comment[],
@@ -29,15 +29,15 @@ export function applySuppressions<P>(
   const table: EntryTable = new Map(entries.toReversed().map(entry => [suppressionKey(entry.id, entry.line), entry]))
   const kept = problems.filter(problem => !isSuppressed(problem, table, describe))
   // After a syntax error few problems are reported, so the effect of the comments is unknown.
-  const broken = problems.some(problem => describe.rule(problem) === 'yaml/syntax')
+  const hasSyntaxError = problems.some(problem => describe.rule(problem) === 'yaml/syntax')
   const notes = [
     ...suppressions.flatMap(notesOnComment),
-    ...entries.flatMap(entry => notesOnRule(entry, describe, broken)),
+    ...entries.flatMap(entry => notesOnRule(entry, describe, hasSyntaxError)),
   ]
   return { kept, notes: notes.sort((a, b) => a.span.start - b.span.start) }
 }
 
-/** The first entry for each rule and line. Others for the same are not needed. */
+/** The first entry for each rule and line. Later duplicates are reported as unused. */
 type EntryTable = ReadonlyMap<string, SuppressionEntry>
 
 const suppressionKey = (rule: string, line: number | undefined): string => `${rule}\n${line ?? ''}`
@@ -60,8 +60,8 @@ function entriesOf(
 }
 
 /**
- * The line that a "disable-next-line" comment is about. There can be several comments above a line, so the next line is
- * the next one that is not just a comment.
+ * Returns a function that maps the line of a "disable-next-line" comment to the line that it applies to. Comment-only
+ * lines are skipped, so that comments can be stacked.
  */
 function nextContentLine(
   comments: readonly Comment[],

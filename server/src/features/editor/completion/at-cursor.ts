@@ -25,7 +25,7 @@ interface CursorContext {
   schema(path: Path): Schema | undefined
 }
 
-/** The keys and values that are allowed at the cursor. */
+/** Returns the keys and values that are allowed at the cursor. */
 export function completeAtCursor(cursor: Cursor, options: FeatureOptions): Completion[] {
   const { object, analyzer, spot } = cursor
   const inString = stringCompletions(cursor, options)
@@ -47,7 +47,10 @@ export function completeAtCursor(cursor: Cursor, options: FeatureOptions): Compl
   return cursor.outdent === 0 ? completions : outdented(completions, place)
 }
 
-/** Where the indentation also changes, only the suggestions that begin with the typed word are likely. */
+/**
+ * Extends the completions' ranges to remove indentation. Since reindenting is a guess, only completions that start with
+ * the typed word are kept.
+ */
 function outdented(
   completions: Completion[],
   { cursor: { object, offset, outdent, dash }, token }: CursorContext,
@@ -68,10 +71,14 @@ export const labelWithoutDash = (label: string): string => label.replace(/^- /, 
 
 function suggestKeysAt(place: CursorContext, path: Path): Completion[] {
   const mapping = deref(nodeAt(place.cursor.object.document.root, path))
-  return mapping?.type === 'mapping' && (mapping.flow || isAligned(place, mapping)) ? fields(place, path, mapping) : []
+  return mapping?.type === 'mapping' && (mapping.flow || isAligned(place, mapping))
+    ? suggestFields(place, path, mapping)
+    : []
 }
 
-/** In the column of the mapping's other keys. The first key can be in any column. */
+/**
+ * Checks whether the typed word is in the same column as the mapping's other keys. The first key can be in any column.
+ */
 function isAligned({ cursor, token }: CursorContext, mapping: MappingNode): boolean {
   const { document } = cursor.object
   const otherEntry = mapping.entries.find(({ key }) => key.start > cursor.offset || key.end < cursor.offset)
@@ -90,17 +97,19 @@ function suggestValuesAt(place: CursorContext, path: Path): Completion[] {
   const inFlow = (holder?.type === 'sequence' || holder?.type === 'mapping') && holder.flow
   if (schema.properties || schema.additionalProperties) {
     const isItem = holder?.type === 'sequence' && !inFlow
-    return isItem || token.ownLine ? fields(place, path) : []
+    return isItem || token.ownLine ? suggestFields(place, path) : []
   }
   if (schema.items) {
-    // An item on its own line has its dash, or is read again with one.
-    return token.quote !== undefined || (token.ownLine && !inFlow) ? [] : firstItems(place, path, schema.items, inFlow)
+    // An item on its own line either has a dash already, or is handled by the indent candidate that inserts a dash.
+    return token.quote !== undefined || (token.ownLine && !inFlow)
+      ? []
+      : suggestFirstItem(place, path, schema.items, inFlow)
   }
   return valueCompletions(cursor, token, { path, schema, wrapping: { before: '', after: '', inFlow } }, style, options)
 }
 
-/** A list that begins after its key, in the style of the others. */
-function firstItems(place: CursorContext, path: Path, schema: Schema, inFlow: boolean): Completion[] {
+/** Suggests the first item of a list directly after its key, in the list style that the document uses. */
+function suggestFirstItem(place: CursorContext, path: Path, schema: Schema, inFlow: boolean): Completion[] {
   const { cursor, token, style, options } = place
   if (schema.properties) return inFlow ? [] : suggestItemSnippet(place, path)
   const brackets = inFlow || style.flowLists
@@ -110,7 +119,8 @@ function firstItems(place: CursorContext, path: Path, schema: Schema, inFlow: bo
   return valueCompletions(cursor, token, { path: [...path, 0], schema, wrapping }, style, options)
 }
 
-function fields(place: CursorContext, path: Path, mapping?: MappingNode): Completion[] {
+/** Suggests the keys of the mapping at `path`: schema fields, or free-form keys such as labels. */
+function suggestFields(place: CursorContext, path: Path, mapping?: MappingNode): Completion[] {
   const { cursor, token, style, options } = place
   const schema = place.schema(path)
   if (schema?.additionalProperties) {
@@ -138,7 +148,7 @@ function suggestItemSnippet(place: CursorContext, path: Path): Completion[] {
   return [{ label, kind: 'snippet', ...rangeBelowKey(token), newText: snippetToPlainText(snippet), snippet }]
 }
 
-/** Columns of a new list below its key, from the start of the cursor's line. */
+/** Returns the column for a new list's dashes, relative to the indentation of the cursor's line. */
 function dashColumn({ cursor: { object }, token, style }: CursorContext, path: Path): number {
   const holder = deref(nodeAt(object.document.root, path.slice(0, -1)))
   const list = nodeAt(object.document.root, path)

@@ -13,7 +13,10 @@ import { innermostObjectAt } from '../object-at.ts'
 import { listRequestExamples } from '../request-examples.ts'
 import type { Completion } from './completion.ts'
 
-/** Completions in "explain" and "disable" comments; [] in other comments, undefined outside of comments. */
+/**
+ * Returns completions in "explain", "expect" and "disable" comments. Returns [] in other comments, and undefined
+ * outside comments.
+ */
 export function commentCompletions(
   uri: string,
   place: StreamDocument,
@@ -32,31 +35,35 @@ export function commentCompletions(
   return /^#[#\s]*whichrule-disable(?:-next-line)?\s(?!.*--\s)/.test(before) ? ruleCompletions(here, before) : []
 }
 
-interface Here {
+interface CommentCursor {
   comment: Comment
   offset: number
   toRange(span: Span): Range
 }
 
-/** Of the file itself, or of a policy in one of its strings. */
-function commentAt(place: StreamDocument, supported: readonly SupportedObject[], position: Position): Here | undefined {
+/** Finds the comment at a position, either in the file itself or in a policy embedded in a string. */
+function commentAt(
+  place: StreamDocument,
+  supported: readonly SupportedObject[],
+  position: Position,
+): CommentCursor | undefined {
   const at = offsetAt(place, position)
-  const commentAtCursor = grant(place.document.comments, at)
+  const commentAtCursor = findCommentAtOffset(place.document.comments, at)
   if (commentAtCursor) return { comment: commentAtCursor, offset: at, toRange: span => rangeOfSpan(place, span) }
   const inner = innermostObjectAt(supported, place, at)
-  const held = inner?.object.embedding && grant(inner.object.document.comments, inner.offset)
-  return inner && held && { comment: held, offset: inner.offset, toRange: inner.object.toRange }
+  const embeddedComment = inner?.object.embedding && findCommentAtOffset(inner.object.document.comments, inner.offset)
+  return inner && embeddedComment && { comment: embeddedComment, offset: inner.offset, toRange: inner.object.toRange }
 }
 
-const grant = (comments: readonly Comment[], offset: number): Comment | undefined =>
+const findCommentAtOffset = (comments: readonly Comment[], offset: number): Comment | undefined =>
   comments.find(({ start, end }) => start < offset && offset <= end)
 
 const answersOf = (supported: readonly SupportedObject[]): string[] => [
   ...new Set(supported.flatMap(({ analyzer }) => ANSWER_WORDS[analyzer.id])),
 ]
 
-/** Texts for the rest of a comment, up to the expected answer. */
-function textCompletions({ comment, toRange }: Here, from: number, texts: readonly string[]): Completion[] {
+/** Creates completions that replace the comment from `from` up to "=>" or the end. */
+function textCompletions({ comment, toRange }: CommentCursor, from: number, texts: readonly string[]): Completion[] {
   const arrow = comment.text.indexOf('=>', from)
   const range = toRange({ start: comment.start + from, end: arrow < 0 ? comment.end : comment.start + arrow })
   const blank = /\s$/.test(comment.text.slice(0, from)) ? '' : ' '
@@ -69,7 +76,7 @@ function textCompletions({ comment, toRange }: Here, from: number, texts: readon
 }
 
 /** The rule names for a comment that disables rules. `before` is the text of the comment up to the cursor. */
-function ruleCompletions({ comment, offset, toRange }: Here, before: string): Completion[] {
+function ruleCompletions({ comment, offset, toRange }: CommentCursor, before: string): Completion[] {
   const word = before.split(/[\s,]/).at(-1) ?? ''
   const after = /^[^\s,]*/.exec(comment.text.slice(before.length))?.[0] ?? ''
   const range = toRange({ start: offset - word.length, end: offset + after.length })

@@ -13,11 +13,11 @@ export interface Completion {
   /** The range that it replaces: on one line, around the cursor. */
   range: Range
   newText: string
-  /** The same with tab stops, for editors that support them. */
+  /** `newText` with tab stops, for editors that support snippets. */
   snippet?: string
-  /** Spaces before it that are removed. */
+  /** Whitespace before `range` that is deleted when the completion is accepted. */
   removes?: Range
-  /** For a key: whether suggestions follow as soon as it is accepted. */
+  /** For a key, checks whether accepting it should trigger completion again. */
   hasNext?: () => boolean
   /** The text that the typed text is compared with, if it is not the label. */
   filterText?: string
@@ -26,8 +26,5 @@ export interface Completion {
 /** What a suggestion inserts. */
 export type InsertedText = Pick<Completion, 'range' | 'newText' | 'snippet' | 'filterText'>
 
-/**
- * Inserted at the cursor before the document is read, so that the tree has a node there. A character that files do not
- * contain.
- */
+/** A private-use character that is inserted at the cursor before parsing, so that the tree has a node there. */
 export const MARK = '\uf8fd'

@@ -16,7 +16,7 @@ import { findAnalyzersForHeader, findMissingHeaderKeys, hasSupportedGroup } from
 import { findIndentCandidates, type IndentCandidate } from './indent-candidates.ts'
 import { detectAuthorStyle } from './style.ts'
 
-/** The word being typed, in a reading of the document with the mark at the cursor. */
+/** One interpretation of the cursor position, in a copy of the document that was parsed with `MARK` at the cursor. */
 export interface Cursor extends SupportedObject {
   spot: Spot
   /** The mark's offset in the object's document. */
@@ -25,15 +25,15 @@ export interface Cursor extends SupportedObject {
   lead: string
   /** The number of characters before the word that a suggestion removes. */
   outdent: number
-  /** The typed dash, if it is one of them. */
+  /** The typed dash if it is among the removed characters, and otherwise "". */
   dash: string
   /** Converts a span of the object's document, on the cursor's line and with the mark in it, to a range of the file. */
   toRange(span: Span): Range
 }
 
 /**
- * The places where the typed word may belong, the most likely first. There are none where no key or value can be
- * written: in comments, template parts and unsupported documents.
+ * Returns the positions in the YAML tree where the typed word may belong, most likely first. Returns [] in comments,
+ * template actions and unsupported documents.
  */
 export function findCursors(uri: string, place: StreamDocument, position: Position): Cursor[] {
   const { document } = place
@@ -42,11 +42,12 @@ export function findCursors(uri: string, place: StreamDocument, position: Positi
   const lineStart = document.text.lastIndexOf('\n', at - 1) + 1
   const before = document.text.slice(lineStart, at)
   const asWritten = findCursorWithInsertion(uri, place, position, {
-    lead: { text: lacksBlank(before) ? ' ' : '', outdent: 0 },
+    lead: { text: isMissingSpace(before) ? ' ' : '', outdent: 0 },
     before: at,
   })
   const [indent, dash = ''] = /^ *(- +)?(?=[^\s-]*$)/.exec(before) ?? []
-  // A word with its colon is a key. In another column it would be replaced, and its value would go to another key.
+  // Do not reindent a key that already has its colon. A completion for another column would replace it with a different
+  // key.
   const isInPlace = indent === undefined || before.endsWith(':') || (asWritten !== undefined && isEnclosed(asWritten))
   if (isInPlace) return asWritten ? [asWritten] : []
   const wordStart = lineStart + indent.length
@@ -58,10 +59,13 @@ export function findCursors(uri: string, place: StreamDocument, position: Positi
   })
 }
 
-/** Text inserted here would become one word with the comment. */
+/** Checks whether the cursor is directly before a comment, where inserted text would merge with the "#". */
 const isBeforeComment = (text: string, at: number): boolean => text[at] === '#' && !/\S/.test(text[at - 1] ?? '')
 
-/** Indentation has no meaning in brackets, braces and strings. */
+/**
+ * Checks whether the cursor is in a flow collection or a non-plain string, where indentation does not determine
+ * nesting.
+ */
 function isEnclosed({ object, spot }: Cursor): boolean {
   const [node, parent] = [spot.path, spot.path.slice(0, -1)].map(path => deref(nodeAt(object.document.root, path)))
   const isString = spot.part === 'value' && node?.type === 'scalar' && node.style !== 'plain'
@@ -75,9 +79,8 @@ interface Insertion {
 }
 
 /**
- * Finds out where the cursor is in the YAML tree under one reading of half-typed text. It inserts a mark, and the text
- * that the reading assumes, such as a dash, and parses the document again. Returns undefined if nothing can be written
- * there.
+ * Locates the cursor in the YAML tree for one indent candidate. Inserts `MARK` and the candidate's text, such as a
+ * dash, and reparses the document. Returns undefined if completion is not possible there.
  */
 function findCursorWithInsertion(
   uri: string,
@@ -121,12 +124,13 @@ function objectsAround(uri: string, place: StreamDocument): SupportedObject[] {
   })
 }
 
-/** "level:" and "-" are only a key and a dash if a space follows. */
-const lacksBlank = (line: string): boolean => /^[ -]*(?:\w+:|-)$/.test(line)
+/** Checks for a line such as "level:" or "-", which YAML only parses as a key or item if a space follows. */
+const isMissingSpace = (line: string): boolean => /^[ -]*(?:\w+:|-)$/.test(line)
 
 /**
- * No completion in a quoted embedded policy, where text needs a second level of quotes, in template output, or in a word
- * that has become one with the value above it or the list after it.
+ * Checks whether completion is possible at a spot. It is not possible in a policy embedded in a quoted string (which
+ * would need double escaping), in a templated value, or in a word that the parser merged with the value above it or the
+ * list after it.
  */
 function isWritable({ embedding, document, path }: KubernetesObject, { path: spotPath, part }: Spot): boolean {
   const style = embedding?.node.style
@@ -145,7 +149,10 @@ interface Inserted {
   length: number
 }
 
-/** The edit is for the text without lead and mark; `inserted` says what they add to its line. */
+/**
+ * Maps a range in the reparsed text back to the original text, by undoing the insertions on its line (the lead and
+ * `MARK`).
+ */
 function withoutInserted({ start, end }: Range, inserted: readonly Inserted[]): Range {
   const move = ({ line, character }: Position): Position => ({
     line,

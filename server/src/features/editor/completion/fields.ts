@@ -15,13 +15,13 @@ import { quoteForToken, type TypedWord } from './token.ts'
 /** The mapping that gets a key. */
 export interface TargetMapping {
   schema: Schema
-  /** Of the mapping, from the object's root. */
+  /** The mapping's path from the object's root. */
   path: Path
   /** undefined if the mapping does not exist yet. */
   mapping: MappingNode | undefined
 }
 
-/** The keys that a mapping does not have yet. */
+/** Suggests the schema fields that a mapping does not have yet. */
 export function fieldCompletions(
   cursor: Cursor,
   token: TypedWord,
@@ -30,9 +30,12 @@ export function fieldCompletions(
   options: FeatureOptions,
 ): Completion[] {
   const { schema, mapping } = parent
-  const there = new Set(mapping?.entries.map(({ key }) => keyName(key)).filter(key => !key.includes(MARK)))
+  const existingKeys = new Set(mapping?.entries.map(({ key }) => keyName(key)).filter(key => !key.includes(MARK)))
   return Object.entries(schema.properties ?? {})
-    .filter(([name, { readOnly }]) => !readOnly && !there.has(name) && !isForeign(cursor, [...parent.path, name]))
+    .filter(
+      ([name, { readOnly }]) =>
+        !readOnly && !existingKeys.has(name) && !isNamespaceOfClusterScoped(cursor, [...parent.path, name]),
+    )
     .flatMap(([name, field]) => {
       const label = cursor.lead.endsWith('- ') ? `- ${name}` : name
       const texts = createFieldTexts(name, field, cursor, token, parent, style)
@@ -55,7 +58,10 @@ export function fieldCompletions(
 
 const EMPTY = { kind: 'field', detail: 'selects everything' } as const
 
-/** Whether values can be suggested after a new key. A choice is already part of the snippet. */
+/**
+ * Checks whether completion should be triggered again after a new key. Enums and booleans do not need that, because
+ * their snippet already offers the values.
+ */
 function hasNext(cursor: Cursor, path: Path, field: Schema, options: FeatureOptions): boolean {
   if (field['x-values'] || field.type[0] === 'boolean') return false
   if (field.properties || field.items) return true
@@ -69,8 +75,8 @@ function hasNext(cursor: Cursor, path: Path, field: Schema, options: FeatureOpti
     : suggestValues(cursor, path, field, options).length > 0
 }
 
-/** Cluster-scoped objects have no namespace. */
-const isForeign = ({ analyzer, object }: Cursor, path: Path): boolean =>
+/** Checks whether a path is metadata.namespace in a cluster-scoped object, which has no namespace. */
+const isNamespaceOfClusterScoped = ({ analyzer, object }: Cursor, path: Path): boolean =>
   analyzer.storage?.clusterScopedKinds.includes(object.kind ?? '') === true && path.join('.') === 'metadata.namespace'
 
 /** The text and snippet that insert a field. If the key already has a colon, only its name is replaced. */
@@ -88,7 +94,7 @@ function createFieldTexts(
   const key = token.quote !== undefined || (style.json && flow) ? `"${name}"` : name
   const schemaPath = [...path, name].filter(step => typeof step === 'string').join('.')
   const columns = token.column - token.indent
-  const body = bodyOf(field, analyzer.editing.snippets(object)[schemaPath], { flow, style, columns })
+  const body = createValueSnippet(field, analyzer.editing.snippets(object)[schemaPath], { flow, style, columns })
   const snippet = `${lead}${key}:${body}`
   return {
     range: token.whole,
@@ -101,26 +107,30 @@ function createFieldTexts(
 interface FieldPosition {
   flow: boolean
   style: AuthorStyle
-  /** The column of the key, from the start of its line. */
+  /** The key's column, relative to the indentation of its line. */
   columns: number
 }
 
-/** The text after a new key's colon. */
-function bodyOf(field: Schema, structure: string | undefined, { flow, style, columns }: FieldPosition): string {
+/** Returns the snippet that follows a new key's colon. */
+function createValueSnippet(
+  field: Schema,
+  structure: string | undefined,
+  { flow, style, columns }: FieldPosition,
+): string {
   const [type, or] = field.type
   const below = (lines: string, by: number) =>
     `\n${' '.repeat(columns + by)}${indentFollowingLines(lines, columns + by)}`
   if (type === 'integer' || or === 'integer') return ' $1'
-  if (type === 'string') return ` ${wordIn(field, style.json ? 'double' : 'plain')}`
+  if (type === 'string') return ` ${createStringSnippet(field, style.json ? 'double' : 'plain')}`
   if (type === 'boolean') return ` ${snippetChoice(['true', 'false'])}`
   if (type === 'object') return flow ? ' {$1}' : below('$1', 2)
-  // Each word gets its own quotes when it is accepted. A choice would only be for one word.
+  // Use a bare tab stop: each item is quoted when it is completed, and a snippet choice would only cover one item.
   if (flow || (style.flowLists && field.items?.properties === undefined)) return ' [$1]'
   return below(structure ?? '- $1', style.listOffset)
 }
 
-/** The place of a word, or a choice of the allowed ones. */
-function wordIn({ 'x-values': values }: Schema, quote: Quote): string {
+/** Returns a tab stop for a string value, or a snippet choice if the schema lists the allowed values. */
+function createStringSnippet({ 'x-values': values }: Schema, quote: Quote): string {
   const word = values ? snippetChoice(Object.keys(values)) : '$1'
   if (quote === 'double') return `"${word}"`
   return quote === 'single' ? `'${word}'` : word

@@ -10,10 +10,10 @@ const HEADER_KEYS = ['apiVersion', 'kind'] as const
 
 type HeaderKey = (typeof HEADER_KEYS)[number]
 
-/** The part that is already written. */
+/** The apiVersion and kind that have been typed so far. */
 export type WrittenHeader = { readonly [K in HeaderKey]?: string | undefined }
 
-/** Combinations that the API serves. */
+/** The supported combinations of apiVersion and kind, each with its analyzer. */
 const SERVED = analyzers.flatMap(analyzer => [
   ...[analyzer, ...(analyzer.detection.builtInKinds ?? [])].flatMap(({ group, kinds: names }) =>
     names.map(name => ({ apiVersion: group === '' ? 'v1' : `${group}/v1`, kind: name, of: analyzer })),
@@ -25,7 +25,10 @@ const SERVED = analyzers.flatMap(analyzer => [
 
 const isWritten = (text: string | undefined): text is string => !!text && !text.includes(MARK)
 
-/** The pairs of apiVersion and kind that fit what is typed. For a version that is not served, the whole group counts. */
+/**
+ * Returns the combinations of apiVersion and kind that match the typed header. If the typed version is not served,
+ * falls back to its whole API group.
+ */
 function servedWith({ apiVersion, kind }: WrittenHeader) {
   const matchingHeaders = SERVED.filter(
     served =>
@@ -36,21 +39,24 @@ function servedWith({ apiVersion, kind }: WrittenHeader) {
   return exact.length > 0 ? exact : matchingHeaders
 }
 
-/** The kinds of documents that an object with this header can become. */
+/** Returns the analyzers that can handle an object with this partial header. */
 export const findAnalyzersForHeader = (header: WrittenHeader): Set<Analyzer> =>
   new Set(servedWith(header).map(({ of }) => of))
 
 export const findApiVersionsForHeader = (header: WrittenHeader): string[] =>
   servedWith(header).map(served => served.apiVersion)
 
-/** Whether an object without a kind is probably a supported one. The core group has too many others. */
+/**
+ * Guesses from the API group whether an object without a kind will be supported. The core group is excluded, because it
+ * has too many unsupported kinds.
+ */
 export const hasSupportedGroup = ({ apiVersion, kind }: WrittenHeader): boolean =>
   isWritten(apiVersion) &&
   groupOfApiVersion(apiVersion) !== '' &&
   !isWritten(kind) &&
   servedWith({ apiVersion }).length > 0
 
-/** The values of a header field that match the other one. */
+/** Suggests the apiVersions that match the typed kind, or the kinds that match the typed apiVersion. */
 export const suggestHeaderValues = (key: HeaderKey, header: WrittenHeader): string[] => [
   ...new Set(servedWith({ ...header, [key]: undefined }).map(served => served[key])),
 ]

@@ -9,7 +9,9 @@ import type { ScalarStyle } from '../../../yaml/tree.ts'
 import { type Completion, MARK } from './completion.ts'
 import type { Cursor } from './cursor.ts'
 
-/** Completions in a string with its own language; undefined if there is none at the cursor. */
+/**
+ * Returns completions for an embedded language in a YAML string, or undefined if the cursor is not in such a string.
+ */
 export function stringCompletions(cursor: Cursor, options: FeatureOptions): Completion[] | undefined {
   const { object, analyzer, spot } = cursor
   if (spot.part !== 'value') return undefined
@@ -37,15 +39,15 @@ function toStringCompletionItem(completion: StringCompletion, style: ScalarStyle
     get documentation() {
       return documentation?.()
     },
-    newText: inHost(newText, style),
-    ...(snippet !== undefined && { snippet: inHost(snippet, style) }),
+    newText: escapeForScalarStyle(newText, style),
+    ...(snippet !== undefined && { snippet: escapeForScalarStyle(snippet, style) }),
     // The typed text may start with a quote.
     filterText: newText.startsWith('"') ? `"${label}` : label,
   }
 }
 
-/** Escaped for the string that contains it. */
-function inHost(text: string, style: ScalarStyle): string {
+/** Escapes text for a YAML scalar of the given style. */
+function escapeForScalarStyle(text: string, style: ScalarStyle): string {
   if (style === 'double') return doubleQuoted(text).slice(1, -1)
   return style === 'single' ? text.replaceAll("'", "''") : text
 }

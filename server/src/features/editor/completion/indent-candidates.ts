@@ -7,11 +7,11 @@ interface ContentLine {
   indent: number
   /** "- " for each item that begins here. */
   dashes: string
-  /** It ends in a key without a value. */
+  /** True if the line ends with a key that has no value yet. */
   isOpen: boolean
 }
 
-/** A place for the first word of a line. */
+/** A possible indentation for the first word of a line. */
 export interface IndentCandidate {
   /** Inserted before the word: indentation and a dash. */
   text: string
@@ -22,10 +22,11 @@ export interface IndentCandidate {
 }
 
 /**
- * The text to insert before the first word of a line so that the word continues the lines above: indentation, a dash,
- * both, or nothing. Editors put the cursor below a dash or a key, not where the next key or item belongs. The most
- * likely text comes first. Whether a key or item is allowed there is checked elsewhere. `dash`: the one that is typed
- * before the word. Only a word that `isNew` can also belong to a list or mapping in another column.
+ * Lists the ways to indent a line's first word so that it continues the YAML above, most likely first. An editor's
+ * auto-indent often differs from the column where the next key or item belongs. Candidates are not checked against the
+ * schema here.
+ * `dash` is the dash already typed before the word. The word can only move to another list or mapping if `isNew` is
+ * set.
  */
 export function findIndentCandidates(
   document: YamlDocument,
@@ -38,13 +39,13 @@ export function findIndentCandidates(
   const above = linesAbove(document, line)
   const [nearest] = above
   const start = column - dash.length
-  const elsewhere = isNew ? [...further(above, start), ...furtherIn(nearest, start)] : []
+  const elsewhere = isNew ? [...listOutdentedCandidates(above, start), ...listIndentedCandidates(nearest, start)] : []
   const here = nearest && !dash ? [...leadsBelowKey(nearest, column, listOffset), ...besideItem(above, column)] : []
   const moved = elsewhere.flatMap(({ text, outdent }) =>
     dash && !text ? [] : { text, outdent: outdent + dash.length, dash },
   )
   const [, indent = '', nextDash] = /\n( *)(?:(- )|[^\s#])/.exec(document.text.slice(wordStart)) ?? []
-  // Left of the next line, the word would take that line away from its key or item.
+  // If the word were indented less than the next line, it would detach that line from its parent.
   const keepsNext = ({ text, outdent }: IndentCandidate) =>
     column - outdent + text.search(/-|$/) >= indent.length + (nextDash && !text.includes('-') ? 1 : 0)
   return [...[...new Set([...here, ''])].map(text => ({ text, outdent: 0 })), ...moved].filter(
@@ -52,12 +53,15 @@ export function findIndentCandidates(
   )
 }
 
-/** The next item of a list whose dashes are right of the word. */
-const furtherIn = (item: ContentLine | undefined, column: number): IndentCandidate[] =>
-  item?.dashes && item.indent > column ? [{ text: blanks(item.indent - column) + item.dashes, outdent: 0 }] : []
+/** Returns the candidate for the next item of a list that is indented deeper than the word. */
+const listIndentedCandidates = (item: ContentLine | undefined, column: number): IndentCandidate[] =>
+  item?.dashes && item.indent > column ? [{ text: spaces(item.indent - column) + item.dashes, outdent: 0 }] : []
 
-/** The keys and items around the line, starting with the innermost: the next one can follow without its indentation. */
-function further(above: readonly ContentLine[], column: number): IndentCandidate[] {
+/**
+ * Returns the candidates that outdent the word to become a key or item of an enclosing mapping or list, innermost
+ * first.
+ */
+function listOutdentedCandidates(above: readonly ContentLine[], column: number): IndentCandidate[] {
   const leads: IndentCandidate[] = []
   let inner = column + 1
   for (const { indent, dashes } of above) {
@@ -71,30 +75,33 @@ function further(above: readonly ContentLine[], column: number): IndentCandidate
   return leads
 }
 
-/** The value of the key on the line above: a mapping or a list. */
+/** Returns the prefixes that make the word start a mapping or list as the value of the key on the line above. */
 function leadsBelowKey({ indent, dashes, isOpen }: ContentLine, column: number, listOffset: number): string[] {
   const key = indent + dashes.length
   if (!isOpen || column < indent) return []
-  return column > key ? ['', '- '] : [blanks(key + 2 - column), `${blanks(key + listOffset - column)}- `]
+  return column > key ? ['', '- '] : [spaces(key + 2 - column), `${spaces(key + listOffset - column)}- `]
 }
 
-/** In the column of a dash: the item continues, or another one begins. */
+/**
+ * Returns the prefixes for a word in the same column as a dash above: spaces to continue that item, or a dash to start
+ * a new item.
+ */
 function besideItem(above: readonly ContentLine[], column: number): string[] {
   const parentIndex = above.findIndex(({ indent }) => indent <= column)
   const item = above[parentIndex]
   const dash = /^- +/.exec(item?.dashes ?? '')?.[0]
   if (item?.indent !== column || dash === undefined) return []
-  const both = [blanks(dash.length), dash]
-  // After an item of several lines, the cursor is only here if the author has moved it.
+  const both = [spaces(dash.length), dash]
+  // After a multi-line item, the cursor is only in this column if the user outdented it, so a new item is more likely.
   return parentIndex === 0 ? both : both.reverse()
 }
 
-const blanks = (count: number): string => ' '.repeat(Math.max(0, count))
+const spaces = (count: number): string => ' '.repeat(Math.max(0, count))
 
-/** No object has as many levels. The text is read again for each of them. */
+/** Limits the number of candidates, since each requires a reparse. Real objects are not nested this deeply. */
 const MAX_LEVELS = 20
 
-/** From the nearest line to the first that begins in column 0: each has less indentation than the one before. */
+/** Returns the nearest content line above `line`, followed by its ancestors by indentation, up to column 0. */
 function linesAbove({ text, lineStarts }: YamlDocument, line: number): ContentLine[] {
   const lines: ContentLine[] = []
   for (let i = line - 1; i >= 0 && lines.at(-1)?.indent !== 0 && lines.length < MAX_LEVELS; i--) {

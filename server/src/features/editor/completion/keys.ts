@@ -9,7 +9,7 @@ import { escapeSnippetText, indentFollowingLines, snippetChoice, snippetToPlainT
 import type { AuthorStyle } from './style.ts'
 import { quoteForToken, type TypedWord } from './token.ts'
 
-/** The mapping with free keys that gets one. */
+/** A mapping with free-form keys, such as labels, in which a key is being completed. */
 export interface KeyTarget {
   /** From the document's root to the new key. */
   path: Path
@@ -17,7 +17,7 @@ export interface KeyTarget {
   mapping: MappingNode | undefined
 }
 
-/** The keys that the kind suggests for a mapping with free keys, such as labels, with their values. */
+/** Returns the analyzer's suggested keys, with their values, for a free-form mapping such as labels. */
 export function keyCompletions(
   cursor: Cursor,
   token: TypedWord,
@@ -26,13 +26,13 @@ export function keyCompletions(
   options: FeatureOptions,
 ): Completion[] {
   const { analyzer, object, lead } = cursor
-  const there = new Set(mapping?.entries.map(({ key }) => keyName(key)))
+  const existingKeys = new Set(mapping?.entries.map(({ key }) => keyName(key)))
   const inFlow = mapping?.flow ?? false
   const context = createCheckContext(options, analyzer, object)
   const initialOf = (key: string) => analyzer.editing.inString(object, [...path.slice(0, -1), key], context)?.initial()
   return analyzer.editing
     .keys(object, { path, mark: MARK }, context)
-    .filter(({ key }) => !there.has(key))
+    .filter(({ key }) => !existingKeys.has(key))
     .map(({ key, values, detail, documentation }) => ({
       label: key,
       kind: 'field' as const,
@@ -40,7 +40,7 @@ export function keyCompletions(
       get documentation() {
         return documentation?.()
       },
-      ...textsOf(key, initialOf(key) ?? values, token, { lead, style, inFlow }),
+      ...createKeyTexts(key, initialOf(key) ?? values, token, { lead, style, inFlow }),
     }))
 }
 
@@ -50,8 +50,11 @@ interface KeyPosition {
   inFlow: boolean
 }
 
-/** `values`: a choice, or the snippet of a string in another language. */
-function textsOf(
+/**
+ * Creates the text and snippet for a key with its value. `values` is either a list of choices or a snippet in an
+ * embedded language.
+ */
+function createKeyTexts(
   key: string,
   values: readonly string[] | string,
   token: TypedWord,

@@ -13,8 +13,8 @@ import {
 import { snippetToPlainText } from './snippet.ts'
 
 /**
- * For an empty document, or one with only header lines: the missing header lines, and whole objects. `isKnown`: the
- * object's keys are already suggested.
+ * Suggests the missing header keys (apiVersion and kind) and whole-object snippets, in a document that has no other
+ * fields yet. If `isKnown` is set, the keys were already suggested from the schema and are omitted.
  */
 export function newObjectCompletions(place: StreamDocument, position: Position, isKnown: boolean): Completion[] {
   const { text, root: node } = place.document
@@ -36,7 +36,10 @@ export function newObjectCompletions(place: StreamDocument, position: Position, 
   return [...keys, ...templates(headerOf(mapping), missing).map(completion => ({ ...completion, range }))]
 }
 
-/** Without the lines that exist. After only "kind", they would be in the wrong order. */
+/**
+ * Returns the whole-object snippets that match the header, without the header lines that already exist. Returns [] if
+ * only "kind" exists, because apiVersion would end up below it.
+ */
 function templates(header: WrittenHeader, missing: readonly string[]): Omit<Completion, 'range'>[] {
   if (missing.length === 1 && missing[0] === 'apiVersion') return []
   const written = ['apiVersion', 'kind'].filter(key => !missing.includes(key))

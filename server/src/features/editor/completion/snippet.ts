@@ -1,4 +1,6 @@
-/** A snippet for editors without tab stops: removes "${1|a,b|}" and "$1", and replaces ${1:x} with x. */
+/**
+ * Converts a snippet for editors without tab stops: "${1|a,b|}" becomes "a", "${1:x}" becomes "x", and "$1" is removed.
+ */
 export const snippetToPlainText = (snippet: string): string =>
   snippet
     .replaceAll(/\$\{\d+\|([^,|]*)[^|]*\|\}/g, '$1')
@@ -8,7 +10,7 @@ export const snippetToPlainText = (snippet: string): string =>
 /** Escapes text that a snippet contains literally. */
 export const escapeSnippetText = (text: string): string => text.replaceAll(/[\\$}]/g, '\\$&')
 
-/** A choice of words, of which the first is inserted. */
+/** Builds a snippet choice such as "${1|a,b|}". The first word is the default. */
 export const snippetChoice = (words: readonly string[], stop = 1): string =>
   `\${${stop}|${words.map(word => word.replaceAll(/[\\,|$}]/g, '\\$&')).join(',')}|}`
 

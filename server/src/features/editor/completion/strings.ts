@@ -18,7 +18,7 @@ export interface Wrapping {
   inFlow: boolean
 }
 
-/** The values that are allowed at a path; in a list, those that it does not contain yet. */
+/** Suggests the allowed values at a path. In a list, values that it already contains are omitted. */
 export function valueCompletions(
   cursor: Cursor,
   token: TypedWord,
@@ -26,7 +26,7 @@ export function valueCompletions(
   style: AuthorStyle,
   options: FeatureOptions,
 ): Completion[] {
-  const there = wordsBeside(cursor, path)
+  const existingItems = listSiblingItems(cursor, path)
   const isBelow = wrapping.before.startsWith('\n')
   const lead = isBelow ? '' : cursor.lead
   const item = (label: string, text: string): Completion => ({
@@ -43,7 +43,7 @@ export function valueCompletions(
   return suggestions.some(({ value }) => value === word)
     ? []
     : suggestions
-        .filter(({ value }) => !there.has(value))
+        .filter(({ value }) => !existingItems.has(value))
         .map(suggestion => ({
           ...item(suggestion.value || '""', textOf(suggestion)),
           ...(suggestion.value === '' && emptyInQuotes(token)),
@@ -54,15 +54,18 @@ export function valueCompletions(
         }))
 }
 
-/** The quotes are already the value. It is not suggested any more when the cursor is after them. */
+/**
+ * Makes the empty-string completion replace the typed quotes as well. That moves the cursor past them, so the value is
+ * not suggested again.
+ */
 const emptyInQuotes = ({ quote, whole }: TypedWord): Partial<Completion> | undefined =>
   quote && { range: whole, newText: `${quote}${quote}`, filterText: quote }
 
 const BOOLEANS: readonly ValueSuggestion[] = [{ value: 'true' }, { value: 'false' }]
 
 /**
- * The values for a scalar: those for kind and apiVersion, the schema's enumeration, or what the analyzer knows, such as
- * resources.
+ * Returns the suggestions for a scalar: kinds or apiVersions, the schema's enum values, or analyzer-specific values
+ * such as resource names.
  */
 export function suggestValues(
   { analyzer, object }: Cursor,
@@ -88,7 +91,8 @@ function withoutRepeats(suggestions: readonly ValueSuggestion[]): ValueSuggestio
 }
 
 /**
- * The typed text up to the cursor. If it is already a possible value, a suggestion would only take the next Enter.
+ * Returns the typed scalar if the cursor is at its end. If it is already a valid value, a completion popup would only
+ * swallow the next Enter keystroke.
  */
 function wordAt({ object, spot }: Cursor): string | undefined {
   const node = deref(nodeAt(object.document.root, spot.path))
@@ -96,7 +100,7 @@ function wordAt({ object, spot }: Cursor): string | undefined {
 }
 
 /** The other items of the list. */
-function wordsBeside({ object }: Cursor, path: Path): Set<unknown> {
+function listSiblingItems({ object }: Cursor, path: Path): Set<unknown> {
   if (typeof path.at(-1) !== 'number') return new Set()
   const list = deref(nodeAt(object.document.root, path.slice(0, -1)))
   const items = list?.type === 'sequence' ? list.items : []

@@ -20,11 +20,12 @@ export interface AuthorStyle {
 }
 
 /** The number of nodes that are examined. */
-const MAX = 500
+const MAX_SAMPLED_NODES = 500
 
 /**
- * The style of a field. Quotes are those of its own list, otherwise of the existing word, the same field elsewhere, or
- * any string in a list. Dashes are those of the list before the offset.
+ * Infers the formatting style for a field from the document. The quote style comes from, in order of precedence: the
+ * same list, the typed word, the same field elsewhere, or any string in a list. Dash indentation comes from the last
+ * block list before `offset`.
  */
 export function detectAuthorStyle(document: YamlDocument, path: Path, offset: number): AuthorStyle {
   const field = schemaPathOf(path)
@@ -33,11 +34,11 @@ export function detectAuthorStyle(document: YamlDocument, path: Path, offset: nu
   let words: SequenceNode | undefined
   let listOffset: number | undefined
   let json = false
-  for (const visit of visits(document.root)) {
+  for (const visit of walkFirstNodes(document.root)) {
     const { node, path: at, holder } = visit
     // A quoted key deeper down may be a label, or a part that is written as JSON.
     json ||= at.length === 1 && isQuotedKey(holder)
-    if (node.type === 'scalar' && tellsQuotes(node)) {
+    if (node.type === 'scalar' && isQuoteStyleSample(node)) {
       if (schemaPathOf(at) === field) same ??= node
       if (typeof at.at(-1) === 'number') any ??= node
     } else if (node.type === 'sequence' && node.items.length > 0) {
@@ -48,7 +49,7 @@ export function detectAuthorStyle(document: YamlDocument, path: Path, offset: nu
     }
   }
   return {
-    quote: json ? 'double' : quoteOf(sibling(document, path) ?? typed(document, path) ?? same ?? any),
+    quote: json ? 'double' : quoteOf(sibling(document, path) ?? findTypedScalar(document, path) ?? same ?? any),
     json,
     flowLists: words?.flow ?? true,
     listOffset: Math.max(0, listOffset ?? 2),
@@ -58,8 +59,11 @@ export function detectAuthorStyle(document: YamlDocument, path: Path, offset: nu
 const isWord = ({ text, value }: ScalarNode): boolean =>
   typeof value === 'string' && value !== '' && !text.includes(MARK)
 
-/** "*" always needs quotes, so it says nothing about the style of other words. */
-const tellsQuotes = (node: ScalarNode): boolean =>
+/**
+ * Checks whether a scalar shows the author's quoting preference. A value such as "*" does not, because it always needs
+ * quotes.
+ */
+const isQuoteStyleSample = (node: ScalarNode): boolean =>
   isWord(node) && (node.style === 'plain' || canBePlain(node.text, true))
 
 const quoteOf = (node: ScalarNode | undefined): Quote =>
@@ -68,22 +72,22 @@ const quoteOf = (node: ScalarNode | undefined): Quote =>
 const isQuotedKey = (key: Node | undefined): boolean =>
   key?.type === 'scalar' && key.style === 'double' && !key.text.includes(MARK)
 
-/** Without item numbers: "rules.verbs". */
+/** Formats a path without list indexes: "rules.verbs". */
 const schemaPathOf = (path: Path): string => path.filter(step => typeof step === 'string').join('.')
 
 /** The word at the cursor, if there is one. */
-function typed({ root }: YamlDocument, path: Path): ScalarNode | undefined {
+function findTypedScalar({ root }: YamlDocument, path: Path): ScalarNode | undefined {
   const node = nodeAt(root, path)
   return node?.type === 'scalar' && node.text !== MARK && node.text !== '' ? node : undefined
 }
 
-/** A word of the same list. */
+/** Finds an item in the same list that shows the quoting preference. */
 function sibling({ root }: YamlDocument, path: Path): ScalarNode | undefined {
   const list = deref(nodeAt(root, path.slice(0, -1)))
-  return list?.type === 'sequence' ? scalarsOf(list).find(tellsQuotes) : undefined
+  return list?.type === 'sequence' ? scalarsOf(list).find(isQuoteStyleSample) : undefined
 }
 
-/** None for a list of anything else, which can be long. */
+/** Returns a list's scalar items. A list that does not start with a scalar is skipped, because it can be long. */
 const scalarsOf = ({ items }: SequenceNode): ScalarNode[] =>
   items[0]?.value.type === 'scalar' ? items.flatMap(({ value }) => (value.type === 'scalar' ? [value] : [])) : []
 
@@ -98,10 +102,10 @@ interface Visit {
   holder: Node | undefined
 }
 
-/** The first nodes of a tree, in the order of the text. */
-function* visits(root: Node | undefined): Generator<Visit> {
+/** Yields the first `MAX_SAMPLED_NODES` nodes of a tree in document order. */
+function* walkFirstNodes(root: Node | undefined): Generator<Visit> {
   const open: Iterator<Visit>[] = root ? [[{ node: root, path: [], holder: undefined }].values()] : []
-  for (let left = MAX; left > 0 && open.length > 0; ) {
+  for (let left = MAX_SAMPLED_NODES; left > 0 && open.length > 0; ) {
     const next = open.at(-1)?.next()
     if (!next || next.done) open.pop()
     else {

@@ -8,19 +8,19 @@ import type { Cursor } from './cursor.ts'
 /** The word at the cursor: the range to replace, and how its text is quoted. */
 export interface TypedWord {
   range: Range
-  /** The same with its quotes. */
+  /** The word's range including its quotes. */
   whole: Range
   /** undefined for a word without quotes. */
   quote: '"' | "'" | undefined
   /** Text to add at the end if a quote is still open. */
   close: string
-  /** Spaces before it, on the same line. */
+  /** The spaces directly before the word on its line. */
   gap: Range
-  /** There are only spaces before it on its line. */
+  /** True if only spaces precede the word on its line. */
   ownLine: boolean
-  /** A colon follows. */
+  /** True if a colon follows the word. */
   isKey: boolean
-  /** 0-based, in the object's document, after the inserted text before it. */
+  /** The word's 0-based column in the object's document, counting the inserted `Cursor.lead`. */
   column: number
   /** The column of the line's first character that is not a space, or of the word. */
   indent: number
@@ -68,7 +68,7 @@ export const rangeBelowKey = ({ range, gap }: TypedWord): Pick<Completion, 'rang
   ...(gap.start.character < gap.end.character && { removes: gap }),
 })
 
-/** A string with the quotes and escapes that the word needs. */
+/** Formats a string to replace the typed word. Keeps a quote that is already typed, and otherwise uses `style`. */
 export function quoteForToken(text: string, { quote, close }: TypedWord, style: Quote, inFlow: boolean): string {
   if (quote === undefined) return formatScalar(text, style, inFlow)
   const whole = formatScalar(text, quote === '"' ? 'double' : 'single', inFlow)

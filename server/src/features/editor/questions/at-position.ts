@@ -4,10 +4,11 @@ import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import { readWorkload } from '../../../cluster/read-workload.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { applyToNamespace, FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
 import { rangeOfPlace } from '../../../objects/ranges.ts'
 import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import { asDeployed, type ReadSettings } from '../../../workspace/supported-objects.ts'
-import type { YamlStream } from '../../../yaml/document.ts'
+import type { StreamDocument, YamlStream } from '../../../yaml/document.ts'
 import { atEntry, type Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { documentAt } from '../../../yaml/position.ts'
@@ -17,46 +18,69 @@ import { findManifestAt, formatWorkloadAddress } from '../workload-at-position.t
 import { formatContainerPorts, formatWorkloadEnd, listMountRequests, namespaceOrDefault } from './names.ts'
 
 export interface Questions {
-  /** The kind that usually answers, and the 0-based index of the object's document. Absent outside of known objects. */
+  /**
+   * The ID of the analyzer that usually answers, and the 0-based index of the object's document. Absent outside known
+   * objects.
+   */
   kind?: string
   document?: number
   /** The most likely one first. */
   questions: Question[]
 }
 
-/** What can be asked about the policy, role, account or workload at a position. */
+/**
+ * Suggests requests for Explain Match about the object under the cursor. A policy or role gets the samples of its
+ * analyzer, and a workload gets requests about its pods. In a chart or overlay, the names come from the built object.
+ */
 export function questionsAt(
   uri: string,
   stream: YamlStream,
   position: Position,
   options: ReadSettings & FeatureOptions,
 ): Questions {
-  const at = documentAt(stream, position)
+  const document = documentAt(stream, position)
+  if (!document) return { questions: [] }
   const { deployed } = options
-  const isBuilt = at && deployed?.chosen.some(({ source }) => source !== 'files')
-  const [built] = isBuilt && deployed ? findDeployedObjectsAt(deployed, at, position) : []
-  const written = findPolicyAt(uri, stream, position, options)
-  // An audit policy can be in a string of the object.
-  const policy = built && !written?.object.embedding ? deployed?.snapshot.reader.policyOf(built) : undefined
-  const subject = policy ?? written
-  if (subject && subject.analyzer.editing.forms.length > 0) {
-    const { analyzer, object } = subject
-    return {
-      kind: analyzer.id,
-      document: at?.index,
-      questions: analyzer.editing.questions(object, createCheckContext(options, analyzer, object)),
-    }
-  }
+  const isBuilt = deployed?.chosen.some(({ source }) => source !== 'files')
+  const [built] = deployed && isBuilt ? findDeployedObjectsAt(deployed, document, position) : []
+  const cursor = { uri, stream, position, document, built }
+  return suggestForPolicy(cursor, options) ?? suggestForWorkload(cursor, options) ?? { questions: [] }
+}
+
+interface Cursor {
+  uri: string
+  stream: YamlStream
+  position: Position
+  document: StreamDocument
+  /** The object that Helm or kustomize builds from the text under the cursor. */
+  built: KubernetesObject | undefined
+}
+
+function suggestForPolicy(cursor: Cursor, options: ReadSettings & FeatureOptions): Questions | undefined {
+  const { uri, stream, position, document, built } = cursor
+  const writtenPolicy = findPolicyAt(uri, stream, position, options)
+  // For an audit policy inside a ConfigMap, the built object is the ConfigMap.
+  const isEmbedded = writtenPolicy?.object.embedding !== undefined
+  const builtPolicy = built && !isEmbedded ? options.deployed?.snapshot.reader.policyOf(built) : undefined
+  const policy = builtPolicy ?? writtenPolicy
+  if (!policy || policy.analyzer.editing.forms.length === 0) return undefined
+  const { analyzer, object } = policy
+  const questions = analyzer.editing.questions(object, createCheckContext(options, analyzer, object))
+  return { kind: analyzer.id, document: document.index, questions }
+}
+
+function suggestForWorkload(cursor: Cursor, options: ReadSettings & FeatureOptions): Questions | undefined {
+  const { uri, stream, position, document, built } = cursor
   const manifest = findManifestAt(uri, stream, position)
   const object = built ?? (manifest && asDeployed(manifest, options))
   const workload = object && readWorkload(applyToNamespace(object, FILES_NAMESPACE))
-  if (!workload || !at) return { questions: [] }
-  // The ranges of a target's objects count from the first line of their document.
-  const line = position.line - (built ? at.line : 0)
-  return { kind: 'network-policy', document: at.index, questions: workloadQuestions(workload, line) }
+  if (!workload) return undefined
+  // The ranges of a built object are relative to the first line of its document.
+  const line = built ? position.line - document.line : position.line
+  return { kind: 'network-policy', document: document.index, questions: workloadQuestions(workload, line) }
 }
 
-/** The questions to offer for a workload. The volume or port on the line of the cursor is preferred. */
+/** Returns the queries to offer for a workload, preferring the volume or port on the cursor's line. */
 function workloadQuestions(workload: Workload, line: number): Question[] {
   const { name, namespace, object } = workload
   const reach = { page: 'reach', about: formatWorkloadAddress(workload) } as const

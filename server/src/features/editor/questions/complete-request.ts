@@ -14,8 +14,9 @@ import { suggestLabeledRequests } from './follow-ups.ts'
 import { formatContainerPorts, formatWorkloadEnd, listMountRequests, listRequestNames } from './names.ts'
 
 /**
- * The lines that continue a request with names from the files. Those that end with a space need more words. `kind` is the
- * kind that is asked, which tells whether a first word is the source of a connection.
+ * Completes a partly typed request with names from the files. Each result is a whole line, and ends with a space if
+ * more words can follow. `kind` is the ID of the queried analyzer, which decides whether a first word is the source of
+ * a connection.
  */
 export function completeRequest(typed: string, snapshot: Snapshot, options: FeatureOptions, kind?: string): string[] {
   const text = typed.trimStart()
@@ -23,11 +24,11 @@ export function completeRequest(typed: string, snapshot: Snapshot, options: Feat
     options.namespace ?? FILES_NAMESPACE,
   )
   const lines = (): string[] => {
-    if (text.startsWith('mount ') || kind === 'csi-driver') return mounts(text, cluster)
+    if (text.startsWith('mount ') || kind === 'csi-driver') return completeMount(text, cluster)
     const isSource = kind === 'network-policy' && !text.includes(' ')
     return isSource || ARROW.test(text)
-      ? connections(text, cluster)
-      : [...verbsAndResources(text, cluster), ...completeApiRequest(text, snapshot, options)]
+      ? completeConnection(text, cluster)
+      : [...completeVerbOrResource(text, cluster), ...completeApiRequest(text, snapshot, options)]
   }
   return text === ''
     ? []
@@ -39,14 +40,14 @@ const ARROW = /->|→/
 const isNamed = ({ namespace, name }: { namespace: string; name: string }): boolean =>
   name !== '' && !hasPlaceholder(namespace + name)
 
-function mounts(text: string, { workloads }: ManifestCluster): string[] {
+function completeMount(text: string, { workloads }: ManifestCluster): string[] {
   const words = text.split(' ')
   const volumeMounts = workloads.filter(isNamed).flatMap(listMountRequests)
   return volumeMounts.map(({ request }) => request).filter(line => words.every(word => line.includes(word)))
 }
 
 /** Completes the source until it is a known name, and then the destination together with its ports. */
-function connections(text: string, { workloads, services }: ManifestCluster): string[] {
+function completeConnection(text: string, { workloads, services }: ManifestCluster): string[] {
   const [from = '', rest] = text.split(ARROW).map(part => part.trim())
   const [to = '', ...port] = rest?.split(/\s+/) ?? []
   const pods = workloads.filter(isNamed)
@@ -67,7 +68,7 @@ function connections(text: string, { workloads, services }: ManifestCluster): st
 }
 
 /** Completes the first two words of a request. A word that is complete is left alone. */
-function verbsAndResources(text: string, { definitions }: ManifestCluster): string[] {
+function completeVerbOrResource(text: string, { definitions }: ManifestCluster): string[] {
   const [verb = '', word, ...rest] = text.split(' ')
   const continued = (start: string, names: readonly string[]) =>
     names.includes(start) ? [] : names.filter(name => name.startsWith(start))

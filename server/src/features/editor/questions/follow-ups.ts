@@ -17,15 +17,15 @@ export interface FollowUp {
   request: string
 }
 
-/** The same request about a chart with further values. */
+/** A follow-up that repeats the request with extra chart values. */
 export interface TargetFollowUp {
   title: string
   target: TargetDefinition
 }
 
 /**
- * A follow-up question for each value that would change the answer. A selected target of that chart keeps its
- * values and names.
+ * Returns a follow-up for each chart toggle that would change the answer. If the chart is a selected or configured
+ * target, its values, release name and namespace are kept.
  */
 export function suggestToggles(
   explanations: readonly Explanation[],
@@ -45,7 +45,7 @@ export function suggestToggles(
     })
 }
 
-/** What to ask next, after the answer to the main request of `text`. */
+/** Suggests follow-up queries for the answer to the main request in `text`. */
 export function suggestFollowUps(
   text: string,
   { request, explanations }: { request: Request; explanations: readonly Explanation[] },
@@ -76,7 +76,10 @@ function withSuggestedNames({ suggestion }: Explanation): FollowUp[] {
   ]
 }
 
-/** Audit rules check neither versions, kinds nor labels, and without them the request fits in a short line. */
+/**
+ * Suggests repeating an impersonated request with the impersonated user as the sender. Version, kind and labels are
+ * dropped to keep the line short, since audit rules do not match on them.
+ */
 function asSender({ actingAs, verb, apiGroup, resource, subresource, namespace, name, path }: ApiRequest): FollowUp[] {
   if (!actingAs) return []
   const { name: user, groups = impliedGroups(user) } = actingAs
@@ -86,7 +89,10 @@ function asSender({ actingAs, verb, apiGroup, resource, subresource, namespace, 
   ]
 }
 
-/** The request once for each label that can change the answer, unless it has labels. */
+/**
+ * Suggests a variant of the request for each label that can change the answer. Returns [] if the request already has
+ * labels.
+ */
 export function suggestLabeledRequests(text: string, snapshot: Snapshot, options: FeatureOptions): FollowUp[] {
   const files = getRequestFiles(snapshot)
   const read = (line: string) => mainRequest(parseRequest(line, files, options.namespace, options.kubernetesVersion))

@@ -11,13 +11,13 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 export const formatWorkloadEnd = ({ namespace, name }: Pick<Workload, 'namespace' | 'name'>): string =>
   formatNamespacedName(namespace, name)
 
-/** "TCP 5432" */
+/** Formats each port like "TCP 5432", skipping templated ports. */
 export const formatContainerPorts = (ports: readonly Pick<ContainerPort, 'protocol' | 'port'>[]): string[] =>
   ports
     .filter(({ port, protocol }) => port > 0 && !hasPlaceholder(protocol))
     .map(({ protocol, port }) => `${protocol} ${port}`)
 
-/** For the requests that cannot leave out a namespace. */
+/** Returns the workload's namespace, or "default" if it is unknown, for requests that require a namespace. */
 export const namespaceOrDefault = ({ namespace }: Workload): string =>
   namespace === FILES_NAMESPACE ? 'default' : namespace
 

@@ -3,7 +3,7 @@ import { chooseVerdictWord } from '../verdict.ts'
 
 const ACCESS = ['allowed', 'denied', 'depends']
 
-/** The answers of each kind that an expectation can name. */
+/** The results that an `# expect:` comment can name, per analyzer. */
 export const ANSWER_WORDS: Readonly<Record<AnalyzerId, readonly string[]>> = {
   'audit-policy': ['None', 'Metadata', 'Request', 'RequestResponse', 'depends'],
   'network-policy': ACCESS,
@@ -12,7 +12,7 @@ export const ANSWER_WORDS: Readonly<Record<AnalyzerId, readonly string[]>> = {
   'kube-apiserver': [],
 }
 
-/** The answer of an explanation in one of these words. */
+/** Returns the entry of `ANSWER_WORDS` that describes an answer. */
 export function answerWord(answer: ExplanationDraft): string {
   const { word } = chooseVerdictWord(answer)
   return answer.kind === 'audit-policy' && word !== 'Depends' ? answer.outcome.level : word.toLowerCase()

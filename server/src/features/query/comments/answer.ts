@@ -20,7 +20,10 @@ export type CommentAnswer = { problem: RequestProblem } | CommandAnswers<Explana
 
 type CommentOptions = FeatureOptions & Pick<ExplainContext, 'isBrief'>
 
-/** Answers the comments of a document, which are about these of its objects. Without a snapshot, only the document is known. */
+/**
+ * Returns a function that answers the request in a comment. `objects` are the policies that the document's comments
+ * refer to. Without a snapshot, only this document is considered.
+ */
 export function createCommentAnswerer(
   objects: readonly SupportedObject[],
   { uri, document }: SourceDocument,
@@ -29,7 +32,7 @@ export function createCommentAnswerer(
   const { snapshot = createSnapshot([fileOfStream(uri, { documents: [document] })], options) } = options
   const asked = analyzers.filter(candidateAnalyzer => objects.some(({ analyzer }) => analyzer === candidateAnalyzer))
   const auditPolicies = objects.filter(({ analyzer }) => !analyzer.relations)
-  // The comments of a template are about its chart, with the template enabled.
+  // Comments in a template are evaluated against its chart, with that template enabled.
   const openFile = snapshot.project().charts.isOfChart(resolvePath(uri)) ? uri : undefined
   return function* (text) {
     const parsed = parseRequest(
@@ -49,7 +52,7 @@ export function createCommentAnswerer(
   }
 }
 
-/** The answer of a policy to a comment, in a word. */
+/** A policy's answer to a comment, reduced to one of `ANSWER_WORDS`. */
 export interface AnswerSummary {
   kind: AnalyzerId
   word: string
@@ -58,8 +61,8 @@ export interface AnswerSummary {
 }
 
 /**
- * The verdicts for a comment: one for each kind and policy that answers. For a command, that of the request which
- * decides.
+ * Returns a comment's verdicts, one per answering analyzer and policy. For a command with several requests, the
+ * deciding request is used.
  */
 export const summarizeAnswers = ({ answers, main }: CommandAnswers<ExplanationDraft>): AnswerSummary[] =>
   analyzers.flatMap(({ id }) => {
@@ -74,6 +77,6 @@ export const summarizeAnswers = ({ answers, main }: CommandAnswers<ExplanationDr
     )
   })
 
-/** "None · rule 1 of 3" */
+/** Formats an answer as a short label, such as "None · rule 1 of 3". */
 export const labelOfAnswer = (explanation: ExplanationDraft): string =>
   analyzers.find(({ id }) => id === explanation.kind)?.editing.answer(explanation) ?? explanation.reason().text

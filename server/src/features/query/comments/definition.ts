@@ -8,7 +8,10 @@ import type { StreamDocument } from '../../../yaml/document.ts'
 import { createCommentAnswerer, summarizeAnswers } from './answer.ts'
 import { findRequestComments } from './read.ts'
 
-/** The rules that answer the request in a comment on this line, or else the policies that deny it. */
+/**
+ * Implements Go to Definition for a request comment. Returns the matching rules or, for a denied connection, the
+ * policies that deny it.
+ */
 export function findAnsweringPlaces(
   uri: string,
   document: StreamDocument,
@@ -31,7 +34,7 @@ export function findAnsweringPlaces(
 const isRule = ({ at }: Pick<StepDraft, 'at'>): boolean =>
   at.path.some(key => key === 'rules' || key === 'ingress' || key === 'egress')
 
-/** The innermost steps with this role on a way of steps with this result. */
+/** Returns the source locations of the innermost trace steps with `role`, descending only into steps with `result`. */
 const placesOf = (
   steps: readonly StepDraft[],
   around: KubernetesObject,

@@ -23,15 +23,15 @@ import {
 import { ANSWER_WORDS } from './answer-words.ts'
 import { findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
 
-/** The problems of one text, in offsets of its host. */
+/** The findings for the comments in one text. Their spans are offsets in the document of `host`. */
 export interface ExpectationProblems {
   host: KubernetesObject
   findings: readonly Finding[]
 }
 
 /**
- * The "expect" comments that are not met or cannot be read. The others are checked when all files that their answers
- * depend on are known.
+ * Reports `# expect:` comments that are invalid or unmet. Expectations that depend on other files are skipped until a
+ * snapshot is available.
  */
 export function* checkExpectations(
   uri: string,
@@ -66,14 +66,17 @@ const TOO_MANY = `This and the later expectations are not checked: the document 
 
 const MISPLACED = 'This is not checked, because the file has no policy. Move the comment to that of the policy.'
 
-/** Outside of a policy, such a comment can mean anything, unless both of its parts are right. */
+/**
+ * Checks whether both the request and the expected answer are valid. Outside a policy, any other "expect:" comment may
+ * be unrelated to Whichrule.
+ */
 const isWellFormed = ({ request, expected }: RequestComment): boolean =>
   Object.values(ANSWER_WORDS).some(words => words.includes(expected?.text ?? '')) &&
   !('problem' in parseRequest(request.text))
 
 /**
- * Checks one "# expect: REQUEST => ANSWER" comment. It is a finding if the comment cannot be read, or the answer is
- * another one.
+ * Checks one "# expect: REQUEST => ANSWER" comment. Returns a finding if the comment is invalid or the actual answer
+ * differs.
  */
 function* checkExpectation(comment: RequestComment, ask: (request: string) => Task<CommentAnswer>): Task<Finding[]> {
   const { keyword, request, expected } = comment
@@ -129,8 +132,8 @@ function invalidAnswer(
 const editFix = (title: string, edit: SpanEdit) => ({ title, changes: [], edits: [edit] })
 
 /**
- * The finding for an answer that differs from the expected one. A kubectl command can send several requests, so it
- * names which.
+ * Creates the finding for an unmet expectation. For a kubectl command with several requests, the message names the
+ * deciding request.
  */
 function unmetExpectation(
   text: string,

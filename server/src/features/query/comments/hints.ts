@@ -21,7 +21,7 @@ export interface AnsweredComment {
   tooltip?: string
 }
 
-/** The "explain" and "expect" comments of a document, `most` of them. `isAsked` selects the places to answer at. */
+/** Answers up to `most` of a document's "explain" and "expect" comments. `isAsked` filters them by position. */
 export function* answerComments(
   uri: string,
   document: StreamDocument,
@@ -50,8 +50,7 @@ export function* answerComments(
 const TOO_MANY = `→ not answered, because the lines above have ${formatCount(INPUT_LIMITS.requestComments)} requests`
 
 /**
- * The inlay hint after a request in a comment: its answer, a check mark if that is the expected one, or why it cannot
- * be read.
+ * Returns the inlay hint for a request comment: the answer, a check mark if the expectation is met, or the parse error.
  */
 function hintFor({ expected }: RequestComment, answer: CommentAnswer): Pick<AnsweredComment, 'label' | 'tooltip'> {
   if ('problem' in answer)
@@ -69,7 +68,7 @@ function hintFor({ expected }: RequestComment, answer: CommentAnswer): Pick<Answ
   }
 }
 
-/** One answer if all requests of a command have the same. */
+/** Formats the answers to a command's requests. Identical answers collapse into one label. */
 function labelFor(answers: readonly RequestAnswers[]): string {
   const labels = answers.map(({ explanations }) => explanations.map(labelOfAnswer).join('; '))
   if (new Set(labels).size === 1) return labels[0] ?? ''
@@ -78,7 +77,7 @@ function labelFor(answers: readonly RequestAnswers[]): string {
   return answers.map(({ request }, i) => `${hasVerbs ? verbs[i] : shortTitle(request)}: ${labels[i]}`).join(', ')
 }
 
-/** "get pods/exec", for the requests of one command. */
+/** Returns a short title such as "get pods/exec", to distinguish the requests of one command. */
 const shortTitle = (request: RequestAnswers['request']): string =>
   'verb' in request
     ? [request.verb, [request.resource ?? request.path, request.subresource].filter(Boolean).join('/')].join(' ')

@@ -20,23 +20,29 @@ export interface RequestComment {
   expected: CommentPart | undefined
 }
 
-/** A quick text search, because most documents have none. */
+/** Checks with a quick text search whether a document may have "expect" comments. Most documents have none. */
 export const hasExpectations = ({ text }: Pick<YamlDocument, 'text'>): boolean =>
   text.includes('expect:') || (text.includes('=>') && /expect/i.test(text))
 
 const KEYWORD = /^(#[#\s]*)(explain|expect):/
-/** "# Expected : REQUEST => ANSWER". If it was ignored, people would rely on a test that never runs. */
-const SIMILAR = /^(#[#\s]*)(expect)(?:s|ed)?\s*:(?=.*=>)/i
+/**
+ * Matches variants such as "# Expected : REQUEST => ANSWER". If these were ignored, users would rely on a test that
+ * never runs.
+ */
+const MISSPELLED_EXPECT = /^(#[#\s]*)(expect)(?:s|ed)?\s*:(?=.*=>)/i
 
-/** Comments with the objects that answer them: those of the same text, otherwise those in its strings. */
+/**
+ * Request comments and the policies that answer them: the policies in the same text, or else the policies embedded in
+ * its strings.
+ */
 export interface CommentScope {
-  /** The text that contains the comments, or an object in it. */
+  /** An object for the text that contains the comments, used to convert spans to ranges. */
   host: KubernetesObject
   comments: readonly RequestComment[]
   objects: readonly SupportedObject[]
 }
 
-/** The policies that answer the comments of a document that has none. */
+/** Returns all policies in a file, as a fallback for comments in a document without a policy. */
 export const policiesOfFile = (uri: string, snapshot: Snapshot | undefined): SupportedObject[] =>
   (snapshot?.files.get(uri)?.documents() ?? []).flatMap(({ document }) => supportedObjects(uri, document))
 
@@ -64,19 +70,18 @@ export function findRequestComments(
   ].filter(({ comments }) => comments.length > 0)
 }
 
-/** What the document's own expectations ask, one request on each line. */
+/** Returns the requests of a document's "expect" comments, one per line. */
 export const listExpectedRequests = (document: YamlDocument): string =>
   (hasExpectations(document) ? document.comments.flatMap(readComment) : [])
     .flatMap(({ keyword, request }) => (keyword.text === 'expect' ? [request.text] : []))
     .join('\n')
 
 /**
- * Splits "# explain: REQUEST" or "# expect: REQUEST => ANSWER" into its parts, with their offsets. Other comments give
- * nothing.
+ * Parses "# explain: REQUEST" or "# expect: REQUEST => ANSWER" into parts with offsets. Returns [] for other comments.
  */
 function readComment(comment: Comment): RequestComment[] {
   const { text } = comment
-  const [head = '', marks = '', word = ''] = KEYWORD.exec(text) ?? SIMILAR.exec(text) ?? []
+  const [head = '', marks = '', word = ''] = KEYWORD.exec(text) ?? MISSPELLED_EXPECT.exec(text) ?? []
   if (word === '') return []
   const keyword = word.toLowerCase()
   const part = (from: number, to: number): CommentPart => {

@@ -7,7 +7,7 @@ import { toHostFileEdits } from '../../../yaml/embedded.ts'
 import { createCommentAnswerer, summarizeAnswers } from './answer.ts'
 import { findRequestComments } from './read.ts'
 
-/** Turns the "explain" comment on a line into an expectation of each of its answers. */
+/** Returns refactorings that turn the "explain" comment on a line into an "expect" comment, one per distinct answer. */
 export function toExpectation(
   uri: string,
   document: StreamDocument,

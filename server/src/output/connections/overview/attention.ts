@@ -1,4 +1,6 @@
-/** Finds the connections that deserve a look. */
+/**
+ * Finds the connections that the overview highlights: one-sided rules, and destinations that are open to all sources.
+ */
 import { joinPortRanges } from '../../../analyzers/port-ranges.ts'
 import type { ReachSide, ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -12,8 +14,8 @@ import {
 } from './connections.ts'
 
 /**
- * The denied connections for which the policies of one side name the other end. A rule for all pods names no one, and a
- * rule for a namespace has served its purpose if it opens one connection with it.
+ * Finds denied connections that the policies on `side` specifically allow, which suggests a missing rule on the other
+ * side. Rules for all pods are ignored, and so are rules that already allow some connection with the peer's namespace.
  */
 export function findOneSided({ connections, otherPods }: PeerGraph, side: 'egress' | 'ingress'): PeerConnection[] {
   const [focusedNode, peer] = side === 'egress' ? (['from', 'to'] as const) : (['to', 'from'] as const)
@@ -38,13 +40,14 @@ export function findOneSided({ connections, otherPods }: PeerGraph, side: 'egres
   )
 }
 
-/** Whether a side allows more than it does for pods that it does not name. */
+/** Checks whether a side allows more for this peer than for pods that its rules do not specifically select. */
 function allowsMore(result: ReachSide, forUnmatchedPeers: ReachSide | undefined): boolean {
   if (result.why !== 'policies' || result.allowed === 'none' || result.allowed === 'depends') return false
   if (forUnmatchedPeers?.allowed === 'none') return true
   if (forUnmatchedPeers?.allowed !== 'some' || forUnmatchedPeers.dependsOn) return false
   if (result.allowed === 'all') return true
-  // A side does not list its ports, but sides with the same ports and rules are one object, if they name their policies.
+  // A side does not list its ports, so identity is compared instead. Sides that name their policies are interned by
+  // ports and rules.
   return result !== forUnmatchedPeers && result.policies.length > 0 && forUnmatchedPeers.policies.length > 0
 }
 
@@ -68,6 +71,10 @@ export function findOpenDestinations({ connections, otherPods }: PeerGraph): Ope
   return [...groupBy(unrestricted, ({ to }) => to).values()].flatMap(incoming => toOpenDestination(incoming, otherPods))
 }
 
+/**
+ * Returns a destination as open if the ports that unknown pods can reach are also allowed from all other pods in
+ * `incoming`; [] otherwise.
+ */
 function toOpenDestination(incoming: readonly PeerConnection[], otherPods: Peer | undefined): OpenDestination[] {
   const fromUnmatchedPeers = incoming.find(({ from }) => from === otherPods)
   if (!fromUnmatchedPeers || !isAllowedConnection(fromUnmatchedPeers)) return []

@@ -24,7 +24,7 @@ export interface PeerConnection {
 export interface PeerGraph {
   /** The workloads, inside and outside of the scope. */
   workloads: Peer[]
-  /** "pods of other namespaces", which show what a policy does with pods that it does not name. */
+  /** The peer "pods of other namespaces". It is the baseline for pods that no rule specifically selects. */
   otherPods: Peer | undefined
   /** All pairs with an end in the scope, also the denied ones. */
   connections: PeerConnection[]
@@ -61,7 +61,10 @@ function findVerdict(reach: Reach, from: DiagramNode, to: DiagramNode): ReachVer
   return from === to ? verdictWithinNode(reach, from) : verdictBetweenNodes(reach, from, to)
 }
 
-/** Workloads share the peer of equal addresses. The title is not enough, because "any other address" differs. */
+/**
+ * Returns a function that interns address peers. The key includes the ranges, because "any other address" differs
+ * between workloads.
+ */
 function createAddressPeers(firstId: number): (addresses: ReachAddresses) => Peer {
   let nextId = firstId
   const peerByKey = memoize(

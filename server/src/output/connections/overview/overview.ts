@@ -18,7 +18,7 @@ import { mergeConnections } from './merge.ts'
 import { createPeerNamer, type NamePeers } from './names.ts'
 
 export interface Overview {
-  /** Only those with rows. */
+  /** The non-empty sections. */
   sections: { title: string; rows: OverviewRow[] }[]
   /** The sentence about all pairs without a row. */
   denied: string
@@ -32,7 +32,7 @@ export interface OverviewRow {
   ports: string
   /** Why the row deserves a look. Rows with the same note are next to each other. */
   note?: string
-  /** What the row merges. It is never empty. */
+  /** The connections that the row summarizes; never empty. */
   connections: PeerConnection[]
 }
 
@@ -105,13 +105,19 @@ function listAllowedRows(allowed: readonly PeerConnection[], namePeers: NamePeer
   }))
 }
 
-/** Pods that no file shows come before addresses. They do not share rows, in which one could hide the other. */
+/**
+ * Builds the rows for unknown pods, then for addresses. They get separate rows, so that a truncated list of names
+ * cannot hide either kind.
+ */
 function listOutsideRows(outside: readonly PeerConnection[], namePeers: NamePeers): OverviewRow[] {
   const groups = groupBy(outside, ({ from, to }) => `${from.type} ${to.type}`)
   return [...groups.values()].flatMap(connections => listAllowedRows(connections, namePeers))
 }
 
-/** Namespaces in which all pairs have the same ports share a row. */
+/**
+ * Builds the rows for connections within a namespace. Namespaces whose workloads all reach each other on the same ports
+ * share one row.
+ */
 function listInsideRows(
   { connections }: PeerGraph,
   isListed: (connection: PeerConnection) => boolean,

@@ -1,7 +1,7 @@
 import { createColumn } from '../../columns.ts'
 import { OVERVIEW_SIGNS, type Overview, type OverviewRow } from './overview.ts'
 
-/** A longer list of ports only moves its own row. */
+/** The maximum width of the ports column. A longer list overflows in its own row, and does not widen the column. */
 const PORTS_WIDTH = 22
 
 /** A paragraph for each section, and one for what is denied. */
@@ -10,7 +10,7 @@ export const formatOverview = ({ sections, denied }: Overview): string[] => [
   `${denied} For all names and the rules, use --workload NAME.\n`,
 ]
 
-/** Rows with the same note have it once, above them. */
+/** Formats rows, with a shared note printed once as their heading. */
 function formatRows(rows: readonly OverviewRow[]): string[] {
   const padPorts = createColumn(rows.map(({ ports }) => ports).filter(({ length }) => length <= PORTS_WIDTH))
   return rows.flatMap(({ type, ports, text, note }, i) => {

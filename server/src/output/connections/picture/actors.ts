@@ -5,7 +5,7 @@ import type { Reach, ReachVerdict, ReachWorkload } from '../../../api/reach.ts'
 export interface NodeContent {
   type: 'workload' | 'pods' | 'addresses' | 'anyone'
   title: string
-  /** Numbers of the ends; empty if they are not listed. */
+  /** Indexes into `Reach.ends`; empty for addresses and summary nodes such as "any pod". */
   ends: number[]
 }
 
@@ -54,7 +54,7 @@ export function verdictBetweenNodes(
   return number === undefined ? undefined : verdicts[number]
 }
 
-/** The verdict between two of these ends. */
+/** Returns the verdict between two pods of the same node; undefined for a single bare Pod. */
 export function verdictWithinNode(
   { matrix, verdicts }: Reach,
   { ends, workload, representative: firstEnd }: DiagramNode,
@@ -64,5 +64,5 @@ export function verdictWithinNode(
   return number === undefined ? undefined : verdicts[number]
 }
 
-/** Whether a rule allows the connection, at least as written. Only then it has a line. */
+/** Checks whether a connection gets an edge, which requires a rule that allows it, at least as written. */
 export const isConnectionDrawn = ({ ports }: ReachVerdict): boolean => ports.some(({ rules }) => rules.length > 0)

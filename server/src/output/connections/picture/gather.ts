@@ -11,17 +11,20 @@ export interface ConnectedNode {
   verdict: ReachVerdict
 }
 
-/** The title for all other ends together, and the direction in which their own policies can isolate some of them. */
+/**
+ * Options for naming merged peers. `everybody` is the title for all peers together, and `side` is the direction in
+ * which the peers' own policies apply.
+ */
 export interface Naming {
   everybody: string
   side: 'egress' | 'ingress'
-  /** Whether other ends, which are not included, are isolated. */
+  /** Some isolated peers were excluded from the input, so a merged title must not claim all peers. */
   partly: boolean
 }
 
 /**
- * Uses as few lines as possible: if the same rules allow the same to all ends, all pods, or all workloads of a
- * namespace, one line represents all of them.
+ * Merges a workload's peers to reduce the number of edges. If the same rules allow the same ports for all ends, all
+ * pods or a whole namespace, one summary node replaces them.
  */
 export function mergeConnectedNodes(connectedNodes: readonly ConnectedNode[], naming: Naming): ConnectedNode[] {
   const others = connectedNodes.filter(({ verdict }) => verdict.allowed !== 'depends' || verdict.ports.length > 0)
@@ -50,6 +53,10 @@ const PARTIAL_TITLES = {
   ingress: { anyone: 'any destination that accepts it', pods: 'any pod that accepts it' },
 } as const
 
+/**
+ * Lists the candidate groups for merging, broadest first: all ends, all pods, then each namespace. `least` is the
+ * minimum size for a merge.
+ */
 function groupsOf(others: readonly ConnectedNode[], { everybody, side, partly }: Naming): NodeGroup[] {
   const pods = others.filter(({ actor }) => actor !== undefined)
   const open = (members: readonly ConnectedNode[]) =>

@@ -12,14 +12,16 @@ export interface DiagramEdge {
 export function buildDiagramEdges(reach: Reach, actors: readonly DiagramNode[]): DiagramEdge[] {
   const scopedActors = actors.filter(({ inScope }) => inScope)
   return [
-    ...scopedActors.filter(actor => isNodeIsolated(actor, 'ingress')).flatMap(to => arriving(reach, actors, to)),
-    ...scopedActors.flatMap(from => leaving(reach, actors, from)),
+    ...scopedActors
+      .filter(actor => isNodeIsolated(actor, 'ingress'))
+      .flatMap(to => buildIncomingEdges(reach, actors, to)),
+    ...scopedActors.flatMap(from => buildOutgoingEdges(reach, actors, from)),
     ...scopedActors.filter(actor => !isNodeIsolated(actor, 'ingress')).flatMap(to => fromIsolated(reach, actors, to)),
   ]
 }
 
-/** Connections that rules of the target allow, and rules of the source if it is isolated. */
-function arriving(reach: Reach, actors: readonly DiagramNode[], to: DiagramNode): DiagramEdge[] {
+/** Builds the incoming edges of an in-scope workload that is isolated for ingress. */
+function buildIncomingEdges(reach: Reach, actors: readonly DiagramNode[], to: DiagramNode): DiagramEdge[] {
   const others = actors.flatMap(actor => connectedPeer(actor, to, verdictBetweenNodes(reach, actor, to)))
   const sources = mergeConnectedNodes([...others, ...addresses(reach, to, 'from')], {
     everybody: 'anyone',
@@ -29,8 +31,8 @@ function arriving(reach: Reach, actors: readonly DiagramNode[], to: DiagramNode)
   return sources.map(({ group, verdict }) => ({ from: group, to, verdict }))
 }
 
-/** Connections that rules of the source allow, and rules of remaining outside the scope. */
-function leaving(reach: Reach, actors: readonly DiagramNode[], from: DiagramNode): DiagramEdge[] {
+/** Builds the outgoing edges of an in-scope workload, except the edges that `buildIncomingEdges` already covers. */
+function buildOutgoingEdges(reach: Reach, actors: readonly DiagramNode[], from: DiagramNode): DiagramEdge[] {
   const isDone = (actor: DiagramNode) => actor.inScope && isNodeIsolated(actor, 'ingress')
   const remaining = actors.filter(actor => !isDone(actor))
   const others = remaining.flatMap(actor => connectedPeer(actor, from, verdictBetweenNodes(reach, from, actor)))
@@ -42,7 +44,7 @@ function leaving(reach: Reach, actors: readonly DiagramNode[], from: DiagramNode
   return destinations.map(({ group, verdict }) => ({ from, to: group, verdict }))
 }
 
-/** Connections that rules of sources outside the scope allow. */
+/** Builds the edges into a non-isolated workload that the egress rules of out-of-scope sources allow. */
 const fromIsolated = (reach: Reach, actors: readonly DiagramNode[], to: DiagramNode): DiagramEdge[] =>
   actors.flatMap(from => {
     const verdict = verdictBetweenNodes(reach, from, to)

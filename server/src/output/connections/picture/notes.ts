@@ -2,7 +2,7 @@ import { formatDependsOnLines, formatTargetLines } from '../../../api/answer-not
 import type { Reach, ReachSide } from '../../../api/reach.ts'
 import { listVerdictDependencies } from '../words.ts'
 
-/** What is not shown. */
+/** The numbers of edges and workloads that were omitted because of limits. */
 export interface Missing {
   edges: number
   workloads: number
@@ -18,13 +18,16 @@ export function reachNotes(reach: Reach, missing: Missing): string[] {
       ? [`${count(missing.workloads, 'workload')} not shown, because there are too many.`]
       : []),
     ...(missing.edges > 0 ? [`${count(missing.edges, 'connection')} not shown, because there are too many.`] : []),
-    ...(reach.leftOut > 0 ? narrower(reach) : []),
-    ...factsAbout(reach),
+    ...(reach.leftOut > 0 ? suggestNarrowerScope(reach) : []),
+    ...listAssumptionNotes(reach),
     ...formatTargetLines(reach),
   ]
 }
 
-/** Separates the notes about targets, which a page folds. A page offers the download itself. */
+/**
+ * Splits off the notes about targets, which an editor page shows collapsed. The download hint becomes a flag, because
+ * the page offers that action itself.
+ */
 export function splitPageNotes(
   reach: Reach,
   notes: readonly string[],
@@ -50,8 +53,8 @@ export const reachListNotes = (reach: Reach): string[] => [
 
 const isUnnamed = ({ allowed, policies }: ReachSide): boolean => allowed === 'none' && policies.length === 0
 
-/** No advice for a single workload, because that scope cannot be narrowed. */
-function narrower({ scope }: Reach): string[] {
+/** Suggests a narrower scope, unless the scope is already a single workload. */
+function suggestNarrowerScope({ scope }: Reach): string[] {
   if (scope.includes('/')) return []
   return [`Choose ${scope === '' ? 'a namespace or ' : ''}a workload to see the rest.`]
 }
@@ -85,8 +88,8 @@ function openWorkloads({ ends, inScope, verdicts }: Reach): string[] {
   })
 }
 
-/** The assumptions. */
-function factsAbout(reach: Reach): string[] {
+/** Returns the notes about the result's assumptions and unknown inputs. */
+function listAssumptionNotes(reach: Reach): string[] {
   const { assumes, verdicts } = reach
   const open = verdicts.filter(({ allowed }) => allowed === 'depends')
   return [

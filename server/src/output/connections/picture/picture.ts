@@ -43,11 +43,14 @@ export interface PictureLimits {
   edges: number
 }
 
-/** Lines are drawn only for connections that a rule allows. Workloads that no policy isolates have a mark instead. */
+/**
+ * Builds the graph of allowed connections, up to `limits`. Only connections that a rule allows get an edge. Workloads
+ * that no policy isolates get a text mark instead.
+ */
 export function buildReachPicture(reach: Reach, limits: PictureLimits = DISPLAY_LIMITS.picture): Picture {
   const actors = buildDiagramNodes(reach)
   const lines = buildDiagramEdges(reach, actors)
-  const sheet = openSheet(reach, limits.nodes)
+  const sheet = createNodeRegistry(reach, limits.nodes)
   const edges: PictureEdge[] = []
   for (const { from, to, verdict } of lines) {
     if (edges.length >= limits.edges) break
@@ -61,8 +64,11 @@ export function buildReachPicture(reach: Reach, limits: PictureLimits = DISPLAY_
   return { title: formatReachTitle(reach), nodes: sheet.nodes, edges, notes: reachNotes(reach, missing) }
 }
 
-/** Numbers the nodes. Workloads appear once, and other ends once for each side, because no line leads through them. */
-function openSheet(reach: Reach, most: number) {
+/**
+ * Creates a registry that assigns indexes to at most `most` nodes. A workload gets one node. Other ends get separate
+ * source and destination nodes, because no path leads through them.
+ */
+function createNodeRegistry(reach: Reach, most: number) {
   const numbers = new Map<string, number>()
   const nodes: PictureNode[] = []
   return {
@@ -78,7 +84,10 @@ function openSheet(reach: Reach, most: number) {
   }
 }
 
-/** Facts about a workload in the scope that no line shows. */
+/**
+ * Lists the annotations for a workload's box, for facts that edges cannot show: "no policy selects it", "no egress
+ * allowed".
+ */
 export function listWorkloadMarks(reach: Reach, actor: DiagramNode): string[] {
   if (actor.workload?.hostNetwork) return ['hostNetwork: depends on the plugin']
   const [leaves, arrives] = [isNodeIsolated(actor, 'egress'), isNodeIsolated(actor, 'ingress')]

@@ -2,7 +2,7 @@ import { type EditCase, text } from './case.ts'
 
 const replace = (start: number, end: number, newText: string) => ({ span: { start, end }, newText })
 
-/** Of the text {"a": 1}: its number becomes a list. */
+/** Edits that wrap the number in {"a": 1} in a list. */
 const LIST = [replace(6, 6, '['), replace(7, 7, ']')]
 
 export const inText: EditCase[] = [

@@ -4,7 +4,10 @@ import type { AuditPolicy, AuditRule, GroupResources } from '../../model.ts'
 import type { Leak } from './credential-leaks.ts'
 import { CREDENTIALS, type Credential } from './credentials.ts'
 
-/** Fixes for all leaks of a policy, which are in the order of the rules: without and with ConfigMaps. */
+/**
+ * Returns up to two fixes for all of a policy's leaks: a preferred fix for definite credentials, and one that also
+ * covers ConfigMaps. `leaks` is grouped by rule, in rule order.
+ */
 export function credentialLeakFixes(policy: AuditPolicy, leaks: readonly Leak[][]): FixPlan[] {
   const sure = fixFor(policy, leaks, isCertainLeak)
   const completeFix = fixFor(policy, leaks, () => true)
@@ -14,16 +17,19 @@ export function credentialLeakFixes(policy: AuditPolicy, leaks: readonly Leak[][
   ]
 }
 
-/** Lowers the level of rules for nothing else. One guard before the first other rule that leaks protects all of these. */
+/**
+ * Builds one fix for the selected leaks. Rules that list only credentials are lowered to Metadata. All other leaking
+ * rules are shielded by one guard rule at level Metadata, placed before the first of them.
+ */
 function fixFor(
   policy: AuditPolicy,
   leaks: readonly Leak[][],
-  isSuggested: (leak: Leak) => boolean,
+  isIncluded: (leak: Leak) => boolean,
 ): FixPlan | undefined {
-  const lowered = leaks.filter(isMadeForThem)
+  const lowered = leaks.filter(isCredentialOnlyRule)
   const guarded = leaks
-    .filter(ruleLeaks => !isMadeForThem(ruleLeaks))
-    .flatMap(ruleLeaks => ruleLeaks.filter(isSuggested))
+    .filter(ruleLeaks => !isCredentialOnlyRule(ruleLeaks))
+    .flatMap(ruleLeaks => ruleLeaks.filter(isIncluded))
   const fixes = [...lowered.map(loweredLevel), ...guardAgainst(policy, guarded)]
   if (fixes.length < 2) return fixes[0]
   const names = formatCredentials(credentialsOf([...lowered.flat(), ...guarded]))
@@ -35,8 +41,8 @@ const credentialsOf = (leaks: readonly Leak[]): Credential[] =>
 
 export const isCertainLeak = ({ credential }: Leak): boolean => credential.always
 
-/** The rule names these credentials and nothing else. */
-function isMadeForThem(leaks: readonly Leak[]): boolean {
+/** Checks whether the leaking rule lists only the leaked resources. */
+function isCredentialOnlyRule(leaks: readonly Leak[]): boolean {
   const entries = leaks[0]?.rule.resources ?? []
   const names = (group: string, name: string) =>
     leaks.some(({ credential }) => credential.group === group && credential.name === name)
@@ -57,20 +63,26 @@ function guardAgainst(policy: AuditPolicy, leaks: readonly Leak[]): FixPlan[] {
   return first ? [guardFix(policy, first.rule, credentialsOf(leaks))] : []
 }
 
-/** Keeps credentials out of the log, by a rule at level Metadata before the first rule that logs one of them. */
+/**
+ * Puts a guard rule at level Metadata ahead of the rule `before`. It extends an earlier guard, moves a later guard up,
+ * or inserts a new one.
+ */
 function guardFix(policy: AuditPolicy, before: AuditRule, credentials: readonly Credential[]): FixPlan {
   const guards = policy.rules.filter(isGuard)
   const late = guards.find(
     rule => rule.index > before.index && credentials.every(credential => ruleNamesCredential(rule, credential)),
   )
   const early = guards.find(rule => rule.index < before.index)
-  if (early) return extended(early, credentials)
-  return late ? moved(late, before) : inserted(policy, before, credentials)
+  if (early) return extendGuardFix(early, credentials)
+  return late ? moveGuardFix(late, before) : insertGuardFix(policy, before, credentials)
 }
 
 const formatCredentials = (credentials: readonly Credential[]): string => listAnd(credentials.map(({ name }) => name))
 
-/** A rule for this purpose: level Metadata for resources, some with credentials, and for any user. */
+/**
+ * Checks whether the rule is a guard: it has level Metadata, lists secrets or configmaps, and has no conditions other
+ * than `resources`.
+ */
 function isGuard(rule: AuditRule): boolean {
   const { users, userGroups, verbs, namespaces, nonResourceURLs } = rule
   const unconditional = [users, userGroups, verbs, namespaces, nonResourceURLs].every(list => list.length === 0)
@@ -86,7 +98,7 @@ const ruleNamesCredential = ({ resources }: AuditRule, { group, name }: Credenti
 const isOpenList = ({ resources, resourceNames }: GroupResources): boolean =>
   resources.length > 0 && resourceNames.length === 0
 
-function extended(guard: AuditRule, credentials: readonly Credential[]): FixPlan {
+function extendGuardFix(guard: AuditRule, credentials: readonly Credential[]): FixPlan {
   const changes = [...byGroup(credentials)].flatMap(([group, names]): Change[] => {
     const entry = guard.resources.find(resourceEntry => resourceEntry.group === group && isOpenList(resourceEntry))
     if (entry) return names.map(value => ({ op: 'append', path: [...entry.path, 'resources'], value }))
@@ -95,13 +107,13 @@ function extended(guard: AuditRule, credentials: readonly Credential[]): FixPlan
   return { title: `Add ${formatCredentials(credentials)} to rule ${guard.index + 1} (level Metadata)`, changes }
 }
 
-const moved = (guard: AuditRule, before: AuditRule): FixPlan => ({
+const moveGuardFix = (guard: AuditRule, before: AuditRule): FixPlan => ({
   title: `Move rule ${guard.index + 1} (level Metadata) before rule ${before.index + 1}`,
   changes: [{ op: 'move', path: guard.path, before: before.index }],
 })
 
-/** Omits the same stages as the rule that leaks, so that the log does not grow. */
-function inserted({ path }: AuditPolicy, before: AuditRule, credentials: readonly Credential[]): FixPlan {
+/** Inserts a new guard rule. It omits the same stages as the leaking rule, so that the log does not grow. */
+function insertGuardFix({ path }: AuditPolicy, before: AuditRule, credentials: readonly Credential[]): FixPlan {
   const resources = [...byGroup(credentials)].map(([group, names]): Json => ({ group, resources: names }))
   const { index, omitStages } = before
   const value = { level: 'Metadata', resources, ...(omitStages.length > 0 && { omitStages }) }

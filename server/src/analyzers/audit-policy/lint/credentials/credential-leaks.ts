@@ -15,12 +15,12 @@ export interface Leak {
   rule: AuditRule
   credential: Credential
   request: ApiRequest
-  /** The body that contains it: of the request, or only of the response. */
+  /** Where the credential is logged: 'body' is the request body, 'answer' is only the response body. */
   part: 'body' | 'answer'
 }
 
 export interface CredentialLeaks {
-  /** By rule, in the order of the rules; one for each credential. [] for a policy partly written by a template. */
+  /** Grouped by rule, in rule order, with one leak per credential. Empty for a partly templated policy. */
   leaks: Leak[][]
   /** False if the policy distinguishes too many requests to search all of them. */
   isComplete: boolean
@@ -28,7 +28,7 @@ export interface CredentialLeaks {
 
 export function findCredentialLeaks(policy: AuditPolicy, version: Minor): CredentialLeaks {
   const groups = new Set(policy.rules.flatMap(rule => rule.resources.map(({ group }) => group)))
-  // Groups of custom resources count only in policies that name them: other clusters do not have them.
+  // A third-party API group is assumed to exist only if the policy mentions it.
   const possible = CREDENTIALS.filter(({ group }) => isBuiltInGroup(group) || groups.has(group))
   const results = possible.map(credential => leaksOf(policy, credential, version))
   const sortedLeaks = results.flatMap(({ leaks }) => leaks).sort((a, b) => a.rule.index - b.rule.index)
@@ -38,13 +38,16 @@ export function findCredentialLeaks(policy: AuditPolicy, version: Minor): Creden
   }
 }
 
-/** Tries verb by verb, so that a rule that leaks is not tried again. */
+/**
+ * Finds the rules that log one credential. Searches one verb at a time, and skips rules that are already known to leak.
+ */
 function leaksOf(policy: AuditPolicy, credential: Credential, version: Minor): { leaks: Leak[]; isComplete: boolean } {
   const { group, resource, subresource, inRequest, inResponse } = credential
   const leaks = new Map<AuditRule, Leak>()
-  const shield = policy.rules.find(rule => answersAll(rule, credential, version))?.index ?? Number.POSITIVE_INFINITY
+  const shield =
+    policy.rules.find(rule => matchesWholeResource(rule, credential, version))?.index ?? Number.POSITIVE_INFINITY
   const suspects = policy.rules.filter(
-    rule => rule.index <= shield && recordsBodies(rule) && (credential.always || !names(rule, credential)),
+    rule => rule.index <= shield && recordsBodies(rule) && (credential.always || !isResourceListed(rule, credential)),
   )
   for (const verb of new Set([...inRequest, ...inResponse])) {
     const asked = new Set(suspects.filter(rule => !leaks.has(rule) && mayLeak(rule, verb, credential)))
@@ -60,13 +63,16 @@ function leaksOf(policy: AuditPolicy, credential: Credential, version: Minor): {
   return { leaks: [...leaks.values()], isComplete: true }
 }
 
-/** Considers only the verb: at level Request the response is not logged. */
+/** Prefilters a rule by verb and level. Level Request does not log the response. */
 function mayLeak({ verbs, level }: AuditRule, verb: string, { inRequest }: Credential): boolean {
   return (verbs.length === 0 || verbs.includes(verb)) && (level === 'RequestResponse' || inRequest.includes(verb))
 }
 
-/** Most policies have such a rule. The rules after it never apply, so a key press needs no search for them. */
-function answersAll(rule: AuditRule, { group, resource, subresource }: Credential, version: Minor): boolean {
+/**
+ * Checks whether the rule matches every request for the credential's resource. Most policies have such a rule, and
+ * skipping the rules after it keeps the search fast enough for every keystroke.
+ */
+function matchesWholeResource(rule: AuditRule, { group, resource, subresource }: Credential, version: Minor): boolean {
   if (CONDITIONS.some(({ name, given }) => name !== 'resources' && given(rule))) return false
   const takes = ({ resources, resourceNames }: GroupResources) =>
     resources.length === 0 ||
@@ -79,11 +85,14 @@ function answersAll(rule: AuditRule, { group, resource, subresource }: Credentia
 
 const recordsBodies = ({ level }: AuditRule): boolean => level === 'Request' || level === 'RequestResponse'
 
-/** A rule that names a resource without certain credentials is meant to log its bodies. */
-const names = ({ resources }: AuditRule, { group, name }: Credential): boolean =>
+/**
+ * Checks whether the rule lists the resource explicitly. For ConfigMaps, this shows that logging the bodies is
+ * intended.
+ */
+const isResourceListed = ({ resources }: AuditRule, { group, name }: Credential): boolean =>
   resources.some(entry => entry.group === group && entry.resources.includes(name))
 
-/** The credential that the events of a request contain for certain. */
+/** Returns the credential that the request's events definitely contain, if any. */
 export const findLeakedCredential = (
   { apiGroup, resource, subresource, verb }: RequestAttributes,
   outcome: AuditOutcome,
@@ -93,7 +102,10 @@ export const findLeakedCredential = (
       credential.group === apiGroup && credential.resource === resource && credential.subresource === subresource,
   ).find(credential => credential.always && leakingPart(verb, outcome, credential))
 
-/** The events show whether a body is logged at all: not if its stage is omitted. */
+/**
+ * Returns which logged body contains the credential, if any. Uses the events instead of the level, because the stage
+ * with the bodies may be omitted.
+ */
 function leakingPart(verb: string, { events = [] }: AuditOutcome, credential: Credential): Leak['part'] | undefined {
   if (credential.inRequest.includes(verb) && events.some(event => event.requestObject)) return 'body'
   const answered = credential.inResponse.includes(verb) && events.some(event => event.responseObject)

@@ -2,15 +2,15 @@ import type { GroupResource } from '../../../../kubernetes/resource-table.ts'
 
 /** A resource whose bodies contain credentials. */
 export interface Credential extends GroupResource {
-  /** "serviceaccounts/token" with its subresource. */
+  /** The resource including its subresource: "serviceaccounts/token". */
   name: string
   subresource: string
   /** The credential that ends up in the log. */
   what: string
-  /** Verbs whose request or response contains it, the most important first. */
+  /** The verbs whose request or response body contains the credential, most important first. */
   inRequest: readonly string[]
   inResponse: readonly string[]
-  /** False if it contains credentials only by mistake, because they belong in a Secret. */
+  /** False if the resource contains credentials only when it is misused, as with ConfigMaps. */
   always: boolean
 }
 

@@ -11,7 +11,10 @@ export interface IdentityEntry {
   index: number
 }
 
-/** Writes the intended name: in its place, in the other list, or in a separate rule. [] if none of these is right. */
+/**
+ * Returns a fix that corrects a user or group: in place, by switching between `users` and `userGroups`, or in a new
+ * rule. Empty if none of these preserves the rule's meaning.
+ */
 export function correctIdentityFix(entry: IdentityEntry, suggestion: Suggestion, preferred: boolean): FixPlan[] {
   const changes = suggestion.list === entry.list ? inPlace(entry, suggestion) : inOtherList(entry, suggestion)
   if (changes) return [{ title: identityFixTitle(suggestion), preferred, changes }]
@@ -32,7 +35,10 @@ function inPlace(entry: IdentityEntry, { name }: Suggestion): Change[] {
   return replaceListItem(list, entry.index, isListed(list, name) ? [] : [name])
 }
 
-/** A request has to match both lists, so an entry can move to the other list only with its whole list. */
+/**
+ * Switches the list between `users` and `userGroups`. A request has to match both lists, so this works only if the
+ * entry is the rule's only user or group.
+ */
 function inOtherList(entry: IdentityEntry, suggestion: Suggestion): Change[] | undefined {
   const { path, items } = listOf(entry)
   if (items.length > 1 || entry.rule[suggestion.list].length > 0 || entry.rule.incomplete) return undefined

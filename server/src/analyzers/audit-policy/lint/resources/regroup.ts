@@ -20,8 +20,9 @@ export function auditGroupMoveFixes(
 }
 
 /**
- * Moves items of an entry to the right groups, never its own: in place if the whole entry moves to one group, else to
- * another entry of the rule. undefined if nothing would be left, because a rule without resources matches everything.
+ * Returns the changes that move an entry's resources to other API groups. If all move to one group, the entry is edited
+ * in place; otherwise they move to other entries of the rule. Returns undefined if no entry would remain, because a
+ * rule without resources matches everything.
  */
 export function regroupResources(
   groups: RuleGroups,
@@ -38,10 +39,10 @@ export function regroupResources(
   const removal: Change[] = whole
     ? [{ op: 'remove', path: entry.path }]
     : moves.map(({ index }) => ({ op: 'remove', path: [...entry.path, 'resources', index] }))
-  return [...removal, ...names.flatMap(group => added(groups, entry, group, wanted))]
+  return [...removal, ...names.flatMap(group => appendToGroupEntry(groups, entry, group, wanted))]
 }
 
-/** An item that is removed if no group has it. */
+/** A resource to move. It is removed if `to` is undefined. */
 interface PossibleMove {
   index: number
   to: CorrectedResource['to'] | undefined
@@ -59,8 +60,8 @@ function inPlace(entry: GroupResources, group: string, wanted: readonly Correcte
   ]
 }
 
-/** To the existing entry for this group, or to a new one after the others. */
-function added(
+/** Appends the moved resources to the rule's entry for `group`, or appends a new entry. */
+function appendToGroupEntry(
   groups: RuleGroups,
   entry: GroupResources,
   group: string,

@@ -18,15 +18,16 @@ export function formatResourceMove(entry: GroupResources, minor: Minor): string 
       : resourcesInGroup(entry.group).map(({ group, resource }) => findCurrentGroup(group, resource, minor))
   const groups = [...new Set(homes.flatMap(home => (home ? [home.group] : [])))]
   const named = groups.filter(group => group !== '' || groups.length === 1)
-  // The new groups of everything that "extensions" had do not help.
+  // For a whole group that was split up, such as "extensions", listing all successor groups is not useful.
   return named.length === 0 || (entry.resources.length === 0 && named.length > 1)
     ? ''
     : ` Its resources moved to ${listAnd(named.map(group => group || formatApiGroupPhrase('')).sort())}.`
 }
 
 /**
- * Moves items of an entry (undefined: all of it) to where they are served now, or removes them. Nothing is removed if
- * no served entry or item would be left: the rule would then match everything, or the whole group.
+ * Returns a fix that moves resources to the API group that now serves them, or removes them. Undefined `indexes` means
+ * the whole entry. Nothing is removed if no served entry or resource would remain, because an empty list matches
+ * everything.
  */
 export function removedResourceFixes(
   groups: RuleGroups,

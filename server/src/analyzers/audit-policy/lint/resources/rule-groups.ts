@@ -5,10 +5,10 @@ import { servedGroupsOfList } from '../../../access-lists/dead-groups.ts'
 import { LIVE_PATTERN } from '../../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../../model.ts'
 
-/** The entries of one rule by group, collected once for all of its entries. */
+/** An index of one rule's `resources` entries by API group. */
 export interface RuleGroups {
   rule: AuditRule
-  /** Whether an entry covers the resource with every name. */
+  /** Whether an entry without resourceNames covers the resource. */
   covers(group: string, resource: string): boolean
   /** The first entry with this group, these names and a list of resources. */
   listOf(group: string, resourceNames: readonly string[]): GroupResources | undefined
@@ -18,9 +18,9 @@ export interface RuleGroups {
 
 /** Caches the groups of each rule. */
 export const createRuleGroupsCache = (minor: Minor): ((rule: AuditRule) => RuleGroups) =>
-  memoize(rule => gather(rule, minor))
+  memoize(rule => indexRuleEntries(rule, minor))
 
-function gather(rule: AuditRule, minor: Minor): RuleGroups {
+function indexRuleEntries(rule: AuditRule, minor: Minor): RuleGroups {
   const covered = new Set<string>()
   const lists = new Map<string, GroupResources>()
   for (const entry of rule.resources) {

@@ -10,12 +10,14 @@ import type { AuditRule } from '../../model.ts'
 export type Share = 'none' | 'some' | 'all'
 
 export function computeLongRunningShare(rule: AuditRule): Share {
-  if (isUrlRule(rule)) return together(rule.nonResourceURLs.map(ofUrl))
+  if (isUrlRule(rule)) return combineShares(rule.nonResourceURLs.map(ofUrl))
   const verbs =
-    rule.verbs.length === 0 ? 'some' : together(rule.verbs.map(verb => (LONG_RUNNING_VERBS.has(verb) ? 'all' : 'none')))
+    rule.verbs.length === 0
+      ? 'some'
+      : combineShares(rule.verbs.map(verb => (LONG_RUNNING_VERBS.has(verb) ? 'all' : 'none')))
   if (verbs === 'all') return 'all'
   const patterns = rule.resources.flatMap(entry => (entry.resources.length === 0 ? ['*'] : entry.resources))
-  const resources = patterns.length === 0 ? 'some' : together(patterns.map(ofPattern))
+  const resources = patterns.length === 0 ? 'some' : combineShares(patterns.map(ofPattern))
   return verbs === 'none' ? resources : resources === 'all' ? 'all' : 'some'
 }
 
@@ -33,6 +35,6 @@ function ofPattern(pattern: string): Share {
   return subresource === '*' ? 'some' : LONG_RUNNING_SUBRESOURCES.has(subresource) ? 'all' : 'none'
 }
 
-function together(shares: Share[]): Share {
+function combineShares(shares: Share[]): Share {
   return shares.every(share => share === shares[0]) ? (shares[0] ?? 'none') : 'some'
 }

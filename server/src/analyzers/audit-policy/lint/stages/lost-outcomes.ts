@@ -4,7 +4,7 @@ import type { AuditPolicy, AuditRule } from '../../model.ts'
 import { computeLongRunningShare } from './long-running-share.ts'
 import { findOmittedStagePath, isLoggingRule } from './stages.ts'
 
-/** A list that omits ResponseComplete, and the effect on its rules. */
+/** An omitStages list that contains ResponseComplete, so that the log does not show how requests ended. */
 export interface LostOutcome {
   owner: AuditPolicy | AuditRule
   /** The place of the item "ResponseComplete". */
@@ -14,8 +14,8 @@ export interface LostOutcome {
 }
 
 /**
- * One entry per list. Rules for only long-running requests do not need ResponseComplete: ResponseStarted has the
- * response code.
+ * Finds the omitStages lists that suppress response codes. Rules that match only long-running requests are exempt if
+ * they keep ResponseStarted, which also has the response code.
  */
 export function findLostOutcomes(policy: AuditPolicy): LostOutcome[] {
   const outcomeByOwner = new Map<AuditPolicy | AuditRule, LostOutcome>()

@@ -9,7 +9,7 @@ export function isLoggingRule(rule: AuditRule): boolean {
   return level !== undefined && level !== 'None'
 }
 
-/** Where `stage` is omitted: in the list of the rule, or else in that of the policy. */
+/** Returns the path of `stage` in the rule's omitStages, with the policy's omitStages as a fallback. */
 export function findOmittedStagePath(
   policy: AuditPolicy,
   rule: AuditRule | undefined,
@@ -19,7 +19,7 @@ export function findOmittedStagePath(
   return owner && [...owner.path, 'omitStages', owner.omitStages.indexOf(stage)]
 }
 
-/** Removes a stage from the list that contains the item `at`; a list with only that stage is removed. */
+/** Returns a fix that removes a stage from the owner's omitStages, or the whole list if it would be empty. */
 export function removeOmittedStageFix(
   owner: { path: Path; omitStages: string[] },
   stage: string,

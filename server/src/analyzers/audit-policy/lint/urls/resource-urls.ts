@@ -9,12 +9,15 @@ import { auditRuleToJson } from '../rule-value.ts'
 /** The conditions on resource requests that an entry in nonResourceURLs was meant to set. */
 interface ResourceConditions {
   group: string
-  /** undefined: all of the group. */
+  /** Undefined means all resources of the group. */
   resource: string | undefined
   namespace: string | undefined
 }
 
-/** Replaces the URL of a resource by these conditions. If the list has other URLs, they need a separate rule. */
+/**
+ * Returns fixes for a resource URL in nonResourceURLs, replacing it with `resources` and `namespaces`. If the list has
+ * other URLs, the fixes remove the URL or move it to a separate rule.
+ */
 export function resourceUrlFixes(rule: AuditRule, index: number, reach: UrlReach): FixPlan[] {
   const { path, nonResourceURLs: items } = rule
   if (rule.incomplete) return []
@@ -58,7 +61,10 @@ function format({ group, resource, namespace }: ResourceConditions): string {
   return `${what}${namespace === undefined ? '' : ` in ${namespace}`}`
 }
 
-/** undefined if the path is for an unknown resource or for a single object. A "*" inside means any name. */
+/**
+ * Translates a resource URL into rule conditions. A "*" segment means any name. Returns undefined for an unknown
+ * resource or a single named object.
+ */
 function resourcesOfUrl(url: string, reach: UrlReach): ResourceConditions | undefined {
   if (reach.kind === 'urls') return undefined
   const { info } = reach
@@ -71,7 +77,8 @@ function resourcesOfUrl(url: string, reach: UrlReach): ResourceConditions | unde
     return isPrefix && isKnownGroup(group) ? { group, resource: undefined, namespace } : undefined
   }
   const isAnyObject = info.name === '*'
-  // The end of a prefix may be a part of a name, so only a resource before another segment can be a custom one.
+  // The last segment of a prefix may be truncated, so an unknown name counts as a custom resource only if a "*" segment
+  // follows.
   const exists = findResourceInGroup(group, resource) !== undefined || (isAnyObject && !isBuiltInGroup(group))
   if (!exists || (info.name !== '' && !isAnyObject) || url.endsWith('namespaces/*')) return undefined
   const whole = isPrefix && subresource === '' ? `${resource}/*` : joinSubresource(resource, subresource)

@@ -27,7 +27,7 @@ export type UrlSurprise =
   | { what: 'parent' | 'alone'; instead: string }
   | { what: 'misspelt'; path: string; instead: string }
 
-/** An entry in nonResourceURLs of a rule, and how it surprises. */
+/** A nonResourceURLs entry that does not match as its author expects. */
 export interface SurprisingUrl {
   rule: AuditRule
   list: TextList
@@ -35,7 +35,7 @@ export interface SurprisingUrl {
   surprise: UrlSurprise
 }
 
-/** Without lists that a template may change. */
+/** Diagnoses all nonResourceURLs entries of a policy. Skips templated lists. */
 export const findSurprisingUrls = (policy: AuditPolicy, version: Minor): SurprisingUrl[] => {
   const reachOf = createUrlReachCache()
   return policy.rules.filter(isUrlRule).flatMap(rule => {
@@ -53,7 +53,7 @@ export function diagnoseUrlList(
   version: Minor,
   reachOf = computeUrlReach,
 ): (UrlSurprise | undefined)[] {
-  const coveredBy = coverings(urls)
+  const coveredBy = createCoveringUrlLookup(urls)
   // Caches the few paths that are compared with the whole list, which may be long.
   const isMatched = memoize((path: string) => urls.some(url => urlPatternMatches(url, path)))
   return urls.map((url, index) => {
@@ -61,7 +61,7 @@ export function diagnoseUrlList(
     const query = url.search(/[?#]/)
     if (query > 0) return { what: 'query', instead: url.slice(0, query) }
     const by = coveredBy(index)
-    return by === undefined ? surpriseOf(url, version, isMatched) : { what: 'covered', by }
+    return by === undefined ? diagnoseUrl(url, version, isMatched) : { what: 'covered', by }
   })
 }
 
@@ -74,7 +74,11 @@ export const changeUrlFix = (list: TextList, index: number, url: string): FixPla
 /** kube-apiserver rejects other entries. */
 export const isValidAuditUrl = (url: string): boolean => url.startsWith('/') && !url.slice(0, -1).includes('*')
 
-function surpriseOf(url: string, version: Minor, isMatched: (path: string) => boolean): UrlSurprise | undefined {
+/**
+ * Compares a URL pattern with the paths that kube-apiserver serves. Detects removed paths, a missing "*", an extra
+ * trailing slash, and typos.
+ */
+function diagnoseUrl(url: string, version: Minor, isMatched: (path: string) => boolean): UrlSurprise | undefined {
   const since = removedSince(url, version)
   if (since !== undefined) return { what: 'gone', since }
   const prefix = urlPatternPrefix(url)
@@ -87,12 +91,12 @@ function surpriseOf(url: string, version: Minor, isMatched: (path: string) => bo
   if (path !== stem && isKnownUrl(path) && !isMatched(path)) {
     return { what: star ? 'below' : 'slash', path, instead: path + star }
   }
-  const suggestion = misspeltUrl(path, prefix !== undefined, version)
+  const suggestion = suggestKnownUrl(path, prefix !== undefined, version)
   return suggestion === undefined ? undefined : { what: 'misspelt', path: suggestion, instead: suggestion + star }
 }
 
-/** The number of another entry, a prefix, that matches every path that this entry matches. */
-function coverings(urls: readonly string[]): (index: number) => number | undefined {
+/** Returns a lookup from an entry's index to the index of a wildcard entry that makes it redundant. */
+function createCoveringUrlLookup(urls: readonly string[]): (index: number) => number | undefined {
   const prefixes = new Map<string, number>()
   urls.forEach((url, index) => {
     const prefix = urlPatternPrefix(url)
@@ -134,7 +138,10 @@ const PATHS = new Set(KNOWN.map(({ path }) => path))
 
 const isKnownUrl = (path: string): boolean => PATHS.has(path)
 
-/** The first minor version that serves nothing the entry matches; undefined for any other entry. */
+/**
+ * Returns the version that removed the last path that the pattern matches. Undefined if a matching path is still
+ * served, or if none is known.
+ */
 function removedSince(url: string, version: Minor): Minor | undefined {
   const matched = KNOWN.filter(({ path }) => urlPatternMatches(url, path))
   if (matched.length === 0 || matched.some(({ removed }) => removed > version)) return undefined
@@ -148,8 +155,8 @@ const isOnlyParent = (path: string): boolean =>
 /** The path serves only a list of the paths below it. */
 const isDirectory = (path: string): boolean => ['/api', '/apis', '/logs', '/debug/pprof'].includes(path)
 
-/** The intended path for one that kube-apiserver does not serve: /heatlhz gives /healthz. */
-function misspeltUrl(stem: string, isPrefix: boolean, version: Minor): string | undefined {
+/** Suggests a correction for a misspelled path: /healthz for /heatlhz. */
+function suggestKnownUrl(stem: string, isPrefix: boolean, version: Minor): string | undefined {
   const served = KNOWN.filter(({ removed }) => removed > version)
   const isServed = ({ path, subtree }: KnownUrl) =>
     path === stem || (isPrefix && path.startsWith(stem)) || (subtree && stem.startsWith(`${path}/`))

@@ -9,7 +9,7 @@ import type { AuditPolicy } from '../../model.ts'
 
 const ALICE = { user: 'alice', groups: ['system:authenticated'] }
 
-/** Of many kinds, the most important first: the message shows the first one that no rule matches. */
+/** A variety of requests, most important first. The message shows the first that no rule matches. */
 const SAMPLES: readonly ApiRequest[] = [
   { ...ALICE, verb: 'delete', resource: 'secrets', namespace: 'shop', name: 'db' },
   { ...ALICE, verb: 'create', resource: 'pods', subresource: 'exec', namespace: 'shop', name: 'web-0' },
@@ -34,7 +34,7 @@ export const noCatchAllCheck = defineCheck<AuditPolicy>()({
     if (policy.incomplete || policy.rules.length === 0) return
     const evaluate = compileAuditPolicy(policy, version)
     const unmatched = SAMPLES.find(request => evaluate(request).ruleIndex < 0)
-    // The check of operations reports important requests.
+    // If important requests are unmatched, `operationsNotLoggedCheck` already reports them.
     if (!unmatched || findBlindSpots(policy, version).has(-1)) return
     const rules = [...policy.path, 'rules']
     report(

@@ -27,7 +27,7 @@ export const operationsNotLoggedCheck = defineCheck<AuditPolicy>()({
   check(policy, { report, version, memo }) {
     if (policy.incomplete || policy.rules.length === 0) return
     const spots = new Map(memo(findBlindSpots))
-    // Only the author knows how important the team's own users and namespaces are.
+    // Excluding a team's own users or namespaces may be deliberate, so these rules get a lower severity.
     const mayBeIntended = new Set<number>()
     for (const { rule, name, namespace, dropped } of findDroppedInScopes(policy, version)) {
       const missing = dropped.filter(({ operation }) => operation.isBlindSpot)
@@ -88,9 +88,13 @@ function formatOperations(missing: readonly RecordedOperation[], typical: readon
   return titles.length === 1 ? `requests to ${uncapitalize(title)}` : `${titles.length} security-relevant operations`
 }
 
-/** Without these conditions, the new rule would also lower the level of requests that later rules log. */
+/**
+ * The conditions that the new rule copies from the rule with level None. Without them, it would also lower the level of
+ * requests that later rules log.
+ */
 const KEPT = ['users', 'userGroups', 'verbs', 'namespaces'] as const
 
+/** Returns a fix that logs the `missing` requests with a new Metadata rule before `rule`. */
 function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: AuditRule): FixPlan {
   const { index } = rule
   const kept = Object.fromEntries(KEPT.filter(name => rule[name].length > 0).map(name => [name, rule[name]]))

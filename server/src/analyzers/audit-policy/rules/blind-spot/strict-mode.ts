@@ -5,7 +5,10 @@ import type { AuditPolicy } from '../../model.ts'
 
 const STAGE = 'RequestReceived'
 
-/** If only some rules omit the stage, their requests are probably exempt on purpose. */
+/**
+ * Reports that mode blocking-strict has no effect because every logging rule omits RequestReceived. If only some rules
+ * omit the stage, that is probably deliberate.
+ */
 export const strictModeCheck = defineCheck<AuditPolicy>()({
   messages: {
     omitted:

@@ -49,7 +49,7 @@ export const unloggedSubresourcesCheck = defineCheck<AuditPolicy>()({
   },
 })
 
-/** Resources with such subresources, each with the first entry that names it. */
+/** Finds the rule's first mention of each resource in `EXPECTED`. */
 function itemsOf(rule: AuditRule) {
   const items = rule.resources.flatMap(entry =>
     RESOURCES.map(resource => ({ rule, entry, resource, index: entry.resources.indexOf(resource) })),
@@ -61,7 +61,10 @@ function itemsOf(rule: AuditRule) {
   return Array.from(named.values()).flatMap(([first]) => first ?? [])
 }
 
-/** Nothing is lost if a rule logs all requests, and no rule at level None matches the subresource. This is fast to find out. */
+/**
+ * A fast prefilter for `isLost`. Returns false if the policy has a logging catch-all rule and no rule with level None
+ * can match the subresource.
+ */
 function canBeLost(rules: readonly AuditRule[], expected: ExpectedSubresource, version: Minor): boolean {
   const request = normalizeRequest({
     user: '',
@@ -80,8 +83,8 @@ function canBeLost(rules: readonly AuditRule[], expected: ExpectedSubresource, v
 }
 
 /**
- * The rule logs the resource, but no rule logs the same request for the subresource. No rule at level None names it, or is
- * a blind spot, which has its own problem.
+ * Checks whether the rule logs a resource while the same request for its subresource goes unlogged. Returns false if
+ * the dropping rule lists the subresource explicitly, or is already reported as a blind spot.
  */
 function isLost(
   policy: AuditPolicy,
@@ -92,7 +95,7 @@ function isLost(
 ): boolean {
   const verb = expected.verbs.find(expectedVerb => rule.verbs.length === 0 || rule.verbs.includes(expectedVerb))
   if (verb === undefined) return false
-  const request = witness(rule, entry, expected, verb)
+  const request = buildMatchingRequest(rule, entry, expected, verb)
   const { resource, subresource } = expected
   const outcome = evaluate({ ...request, subresource })
   if (outcome.level !== 'None' || spots.has(outcome.ruleIndex) || evaluate(request).ruleIndex !== rule.index)
@@ -103,7 +106,12 @@ function isLost(
 }
 
 /** A request for the resource that matches the conditions of the rule. */
-const witness = (rule: AuditRule, entry: GroupResources, expected: ExpectedSubresource, verb: string): ApiRequest => ({
+const buildMatchingRequest = (
+  rule: AuditRule,
+  entry: GroupResources,
+  expected: ExpectedSubresource,
+  verb: string,
+): ApiRequest => ({
   user: rule.users[0] ?? 'alice',
   groups: rule.userGroups.length > 0 ? rule.userGroups : ['system:authenticated'],
   verb,
@@ -122,7 +130,9 @@ interface ExpectedSubresource {
   verbs: readonly string[]
 }
 
-/** Those that change a workload or show its logs. Others, such as pods/exec, are security-relevant operations. */
+/**
+ * Subresources that change a workload or show its logs. `operationsNotLoggedCheck` covers others, such as pods/exec.
+ */
 const EXPECTED: readonly ExpectedSubresource[] = [
   { group: '', resource: 'pods', subresource: 'log', verbs: ['get'] },
   { group: '', resource: 'pods', subresource: 'eviction', verbs: ['create'] },

@@ -15,7 +15,7 @@ export const levelWithoutBodyCheck = defineCheck<AuditPolicy>()({
   check(policy, { report }) {
     for (const rule of policy.rules) {
       if (rule.incomplete || (rule.level !== 'Request' && rule.level !== 'RequestResponse')) continue
-      const problem = bodiless(rule)
+      const problem = findBodilessReason(rule)
       if (!problem) continue
       const path = [...rule.path, 'level']
       const fixes = [
@@ -29,7 +29,8 @@ export const levelWithoutBodyCheck = defineCheck<AuditPolicy>()({
   },
 })
 
-function bodiless(rule: AuditRule) {
+/** Returns the message to report if none of the rule's requests has a body that its level could log. */
+function findBodilessReason(rule: AuditRule) {
   const request = rule.level === 'Request'
   if (isUrlRule(rule)) return request ? ({ message: 'url', what: '' } as const) : undefined
   const subresources = rule.resources

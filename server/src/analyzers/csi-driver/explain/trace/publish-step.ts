@@ -35,7 +35,7 @@ export function buildPublishStep(shown: ShownMounted): StepDraft {
 
 function mapStep(label: 'volume_context' | 'secrets', keys: readonly PublishKey[], shown: ShownMounted): StepDraft {
   const unread = unreadKeys(label, shown)
-  const steps = [...keys.map(handed => keyStep(handed, shown)), ...unread]
+  const steps = [...keys.map(publishKey => keyStep(publishKey, shown)), ...unread]
   return {
     label,
     result: keys.length > 0 ? 'match' : unread.length > 0 ? 'depends' : 'not-reached',
@@ -50,7 +50,9 @@ function formatCount(count: number, areMore: boolean, source: string): string {
   return `${count} ${count === 1 ? 'key' : 'keys'}${areMore ? `, and others that are not in ${source}` : ''}`
 }
 
-/** Keys that exist but are unknown. */
+/**
+ * Returns placeholder steps for keys that the files do not show: a provisioned volume's attributes, or a Secret's data.
+ */
 function unreadKeys(label: 'volume_context' | 'secrets', shown: ShownMounted): StepDraft[] {
   const { volume } = shown.facts
   const place = placeOrDriverPlace(shown, volume.at)
@@ -62,14 +64,14 @@ function unreadKeys(label: 'volume_context' | 'secrets', shown: ShownMounted): S
   return [{ label: `Secret ${format(volume.secret.name)}`, result: 'depends', reason: 'all its keys', ...place }]
 }
 
-function keyStep(handed: PublishKey, shown: ShownMounted): StepDraft {
-  const { key, value, replaces } = handed
+function keyStep(publishKey: PublishKey, shown: ShownMounted): StepDraft {
+  const { key, value, replaces } = publishKey
   const lost = replaces === undefined ? '' : `; overwrites ${format(replaces)} from volumeAttributes`
   return {
     label: key,
     result: 'match',
-    reason: `${typeof value === 'string' ? format(value) : formatTokens(value)}, ${ORIGINS[handed.from]}${lost}`,
-    ...originOf(handed, shown),
+    reason: `${typeof value === 'string' ? format(value) : formatTokens(value)}, ${ORIGINS[publishKey.from]}${lost}`,
+    ...originOf(publishKey, shown),
   }
 }
 

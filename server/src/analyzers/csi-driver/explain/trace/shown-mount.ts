@@ -17,12 +17,15 @@ export interface ShownMount {
   table: readonly VersionRow[]
 }
 
-/** The same for a volume that the kubelet mounts. */
+/** A `ShownMount` whose volume is mounted successfully. */
 export interface ShownMounted extends ShownMount {
   mounted: Mounted
 }
 
-/** Where the objects of the mount were looked for. Of a cluster, Secrets are never read. */
+/**
+ * Names the source of the mount's objects, for messages. The wording for a live cluster is hedged because its Secrets
+ * are never read.
+ */
 export const formatMountSource = ({ object, facts }: ShownMount): string =>
   (facts.volume.at?.object ?? object)?.isStored ? 'what was read of the cluster' : 'these files'
 
@@ -34,7 +37,7 @@ export function locateDriverField({ object }: ShownMount, field: string): { at: 
   return { object, at: spec ? atKey(spec.path) : atEntry(object.path) }
 }
 
-/** A place in another object, or else in the CSIDriver. */
+/** Returns `place`, with the CSIDriver's location as a fallback. */
 export const placeOrDriverPlace = (
   shown: ShownMount,
   place: PlacedAt | undefined,

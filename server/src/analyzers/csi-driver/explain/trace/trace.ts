@@ -9,8 +9,9 @@ import { formatMountSource, locateDriverField, markDecidingStep, type ShownMount
 import { ignoresFsGroup } from './verdict.ts'
 
 /**
- * What the reason says is missing, then the steps from the CSIDriver to the mounted volume. A step that does not take
- * place is not reached, because "no match" would make a correct setting look like a mistake.
+ * Builds the trace from admitting the CSIDriver to mounting the volume. Steps that explain missing tokens or an ignored
+ * fsGroup move to the front. Skipped steps are "not-reached", because "no-match" would make a correct setting look like
+ * a mistake.
  */
 export function buildMountTrace(shown: ShownMount): StepDraft[] {
   const { preview } = shown
@@ -37,7 +38,7 @@ export function buildMountTrace(shown: ShownMount): StepDraft[] {
   return [...new Set([...missing, ...steps]), buildRepublishStep(mounted), ...versionStep(shown)]
 }
 
-/** The versions with a different answer. */
+/** Returns a step that lists the results by API server and kubelet version, or [] if all versions agree. */
 function versionStep({ object, facts, table }: ShownMount): StepDraft[] {
   if (table.length === 0) return []
   const at = atEntry(object?.path ?? [])

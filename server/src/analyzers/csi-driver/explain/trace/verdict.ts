@@ -18,6 +18,7 @@ export function buildMountReason(shown: ShownMount): Reason {
   return { text, notes: [`${cause} can change the answer`, ...notes] }
 }
 
+/** Summarizes a mount. The first sentence is the verdict, and the rest are notes. */
 function sentencesOf(shown: ShownMount): string[] {
   const { taken, preview, facts, object } = shown
   const driver = format(facts.volume.driver)
@@ -47,7 +48,10 @@ function sentencesOf(shown: ShownMount): string[] {
 export const ignoresFsGroup = ({ facts }: ShownMount, { fsGroup }: Mounted): boolean =>
   facts.pod.fsGroup !== undefined && fsGroup.by === 'none'
 
-/** The CSIDriver asks for tokens in secrets, and a component is too old for that. */
+/**
+ * Returns a warning if the CSIDriver asks for tokens in secrets, but kube-apiserver drops the field or the kubelet
+ * ignores it.
+ */
 function misplacedTokens({ taken, facts: { versions } }: ShownMount, { handover: { tokens } }: Mounted): string[] {
   const isDropped = taken.dropped.includes('spec.serviceAccountTokenInSecrets')
   if (!tokens || !(isDropped || tokens.why === 'old-kubelet')) return []
@@ -65,7 +69,9 @@ function formatTokens({ handover: { tokens, noTokens } }: Mounted): string {
 
 const hasPodInfo = ({ handover }: Mounted): boolean => handover.volumeContext.some(({ from }) => from === 'pod-info')
 
-/** The answer if the files do not lead to a CSI volume. `fallbackObject`: the place to show if `at` is undefined. */
+/**
+ * Explains a mount that does not resolve to a CSI volume. Points at `fallbackObject` if the failure has no location.
+ */
 export function explainUnresolvedMount(
   failure: Unresolved,
   fallbackObject: KubernetesObject,

@@ -14,7 +14,7 @@ export default defineCheck<PolicyContext>()({
   check(context, { report }) {
     const checkedPolicy = findCheckedPolicy(context)
     if (!checkedPolicy?.policy.egress.some(({ action }) => action === 'Deny')) return
-    // The Baseline tier is a default, which NetworkPolicies replace for the real pods.
+    // NetworkPolicies override the Baseline tier, so a Baseline policy is only checked against known workloads.
     const pods = samplePods(policySelectorAsPeer(checkedPolicy.policy), context).filter(
       ({ workload }) => workload || checkedPolicy.tier === 'Admin',
     )

@@ -69,7 +69,10 @@ export default defineRule<PolicyContext>()({
   },
 })
 
-/** Whether a policy decides before `checkedPolicy` for all of its pods. One with the same name is another version of it. */
+/**
+ * Checks whether `otherPolicy` takes precedence over `checkedPolicy` for every pod that `checkedPolicy` selects.
+ * Policies with the same name are versions of one policy, and are not compared.
+ */
 const precedes = (otherPolicy: IndexedPolicy, checkedPolicy: IndexedPolicy): boolean =>
   otherPolicy.tier === checkedPolicy.tier &&
   otherPolicy.object.apiVersion === checkedPolicy.object.apiVersion &&

@@ -68,7 +68,10 @@ export default defineRule<PolicyContext>()({
   },
 })
 
-/** The rules of `checkedPolicy` with an alternative's, for the connections that depend on nothing but their order. */
+/**
+ * Finds pairs of a rule of `checkedPolicy` and a conflicting rule in `alternatives` (policies with the same priority).
+ * Only connections whose verdict depends on nothing but the order of these policies count.
+ */
 function findTies(
   checkedPolicy: IndexedPolicy,
   alternatives: IndexedPolicy[],
@@ -82,7 +85,8 @@ function findTies(
   )
   const policiesOf = (pod: PodEndpoint) =>
     selectPoliciesOfOtherKinds(pod, direction, context).map(({ indexed }) => indexed)
-  // One pod represents those with the same policies of other kinds, because all pairs of 1,000 workloads take minutes.
+  // Sample one pod per set of selecting policies (NetworkPolicies aside), because all pairs of 1,000 workloads take
+  // minutes.
   const samples = new Map(Array.from(pods, pod => [`${policiesOf(pod).map(({ title }) => title)}`, pod]))
   return [...samples.values()].flatMap(pod => {
     const tied = policiesOf(pod).filter(policy => policy === checkedPolicy || alternatives.includes(policy))

@@ -13,7 +13,7 @@ import type { PolicyContext } from '../../policy-context.ts'
 import { PROTOCOLS } from '../../words.ts'
 import { isBetaAdminPolicy } from '../analyze.ts'
 
-/** Each of them can change what the policy allows. */
+/** Marks the fixes as not preferred, because each fix can change what the policy allows. */
 const forReview = (fixes: FixPlan[]) => ({ fixes: fixes.map(fix => ({ ...fix, preferred: false })) })
 
 export default defineRule<PolicyContext>()({

@@ -20,7 +20,10 @@ import {
   writableEndOfWorkload,
 } from './other-endpoints.ts'
 
-/** For each direction an allowed and a denied connection, as far as the policies of the selected pods decide. */
+/**
+ * Suggests one allowed and one denied connection for each isolated direction. Only the selected pods' side is
+ * evaluated.
+ */
 export const listExampleConnections: Editing['examples'] = (object, context) => {
   const policyContext = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
   if (policyContext.policy.incomplete) return []
@@ -29,6 +32,7 @@ export const listExampleConnections: Editing['examples'] = (object, context) => 
   )
 }
 
+/** Tries candidate connections in one direction until it has an allowed and a denied example. */
 function examplesOf(direction: Direction, context: PolicyContext): Required<Connection>[] {
   const { policy, cluster, evaluator } = context
   const known = selectedWorkloads(context).find(hasCertainName)
@@ -41,7 +45,7 @@ function examplesOf(direction: Direction, context: PolicyContext): Required<Conn
     depends?: Required<Connection>
   } = {}
   for (const connection of connectionsOf(direction, selectedPodEnd, context)) {
-    if (!isBetweenTwo(connection)) continue
+    if (!isUsableExample(connection)) continue
     const { from, to, connection: port } = resolveEndpoints(connection, cluster)
     examplesByVerdict[verdictAtPort(evaluator.side(sideOfDirection(direction), from, to), port)] ??= connection
     // There can be thousands of policies to evaluate for each connection.
@@ -50,7 +54,7 @@ function examplesOf(direction: Direction, context: PolicyContext): Required<Conn
   return [examplesByVerdict.allowed ?? [], examplesByVerdict.denied ?? []].flat()
 }
 
-/** Connections with the peers of the rules, then with other pods and addresses. */
+/** Yields candidate connections: first with the rules' peers, then with unrelated pods and addresses. */
 function* connectionsOf(
   direction: Direction,
   selectedPodEnd: WritableEnd,
@@ -59,7 +63,7 @@ function* connectionsOf(
   const rules = rulesForDirection(context.policy, direction)
   const connection = (peerEnd: WritableEnd, rule: NetworkPolicyRule | undefined): Required<Connection> => {
     const [from, to] = direction === 'Ingress' ? [peerEnd, selectedPodEnd] : [selectedPodEnd, peerEnd]
-    return { from: from.end, to: to.end, ...serviceOf(rule, to) }
+    return { from: from.end, to: to.end, ...chooseExamplePort(rule, to) }
   }
   const unrelated = listUnrelatedEnds(context)
   for (const rule of rules) {
@@ -70,14 +74,14 @@ function* connectionsOf(
   for (const unrelatedEnd of unrelated) yield connection(unrelatedEnd, rules[0])
 }
 
-/** Between two different ends, and without template values, which a request cannot contain. */
-const isBetweenTwo = ({ from, to }: Required<Connection>): boolean => {
-  const [fromJson, two] = [JSON.stringify(from), JSON.stringify(to)]
-  return fromJson !== two && !hasPlaceholder(fromJson + two)
+/** Checks whether a connection is usable as an example: its ends differ and contain no template placeholders. */
+const isUsableExample = ({ from, to }: Required<Connection>): boolean => {
+  const [fromJson, toJson] = [JSON.stringify(from), JSON.stringify(to)]
+  return fromJson !== toJson && !hasPlaceholder(fromJson + toJson)
 }
 
-/** A port of the rule, or else one of the pods. */
-function serviceOf(rule: NetworkPolicyRule | undefined, { workload }: WritableEnd): PortAndProtocol {
+/** Chooses the example's port: from the rule, or else the destination's first container port, or else 80. */
+function chooseExamplePort(rule: NetworkPolicyRule | undefined, { workload }: WritableEnd): PortAndProtocol {
   const ports = workload?.ports ?? []
   for (const port of rule?.ports ?? []) {
     const number = typeof port.port === 'number' ? port.port : ports.find(({ name }) => name === port.port)?.port

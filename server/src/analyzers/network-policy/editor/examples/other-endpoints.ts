@@ -14,7 +14,7 @@ import type { IPBlock, Peer } from '../../model.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { minimalLabelsForSelector, podsMatchingPeer } from '../../selected-pods.ts'
 
-/** An end of a connection that fits on one line, and its workload if the files have it. */
+/** An end of a connection as a request writes it, and its workload if the files have it. */
 export interface WritableEnd {
   end: End
   workload?: Workload
@@ -52,7 +52,9 @@ function namespaceFor(selector: LabelSelector | undefined, { policy, cluster }: 
   return names.find(name => selectsLabels(selector, cluster.namespaceLabels(name)))
 }
 
-/** The second address, because the first one usually identifies the network. */
+/**
+ * Picks an example address in an ipBlock. Takes the second address, because the first usually identifies the network.
+ */
 function addressIn({ cidr: text, except }: IPBlock): WritableEnd[] {
   const cidr = parseCidr(text)
   if (!cidr) return []
@@ -69,15 +71,15 @@ function addressIn({ cidr: text, except }: IPBlock): WritableEnd[] {
 export function listUnrelatedEnds({ policy, cluster }: PolicyContext): WritableEnd[] {
   const namespace = namespaceOfPolicy(policy)
   return [
-    ...someOf(cluster, namespace).map(writableEndOfWorkload),
+    ...sampleWorkloads(cluster, namespace).map(writableEndOfWorkload),
     { end: { namespace, podName: ANY_POD } },
     { end: { namespace: 'default', podName: ANY_POD } },
     { end: { ip: '203.0.113.7' } },
   ]
 }
 
-/** Workloads in other namespaces come first. They only serve as examples, so some are enough. */
-function someOf({ workloads, workloadsIn }: ManifestCluster, namespace: string): Workload[] {
+/** Returns a limited sample of workloads, starting with other namespaces. */
+function sampleWorkloads({ workloads, workloadsIn }: ManifestCluster, namespace: string): Workload[] {
   const others = workloads.slice(0, DISPLAY_LIMITS.rows).filter(workload => workload.namespace !== namespace)
   return [...others, ...workloadsIn(namespace).slice(0, DISPLAY_LIMITS.rows)].filter(hasCertainName)
 }

@@ -96,4 +96,4 @@ function add(groups: Map<string, LabeledObject[]>, key: string, labeledObject: L
 }
 
 const byCount = (groups: ReadonlyMap<string, LabeledObject[]>): [string, LabeledObject[]][] =>
-  [...groups].sort(([a, firstGroup], [b, two]) => two.length - firstGroup.length || (a < b ? -1 : 1))
+  [...groups].sort(([a, firstGroup], [b, secondGroup]) => secondGroup.length - firstGroup.length || (a < b ? -1 : 1))

@@ -41,12 +41,13 @@ interface PortUse {
   holders: Set<string>
 }
 
+/** Suggests the container ports of the rule's destinations: numbers before names, and the most common first. */
 function containerPorts(rule: NetworkPolicyRule, context: PolicyContext, protocol: string): ValueSuggestion[] {
   const usesByPort = new Map<string, PortUse>()
   for (const workload of destinationsOfRule(rule, context)) {
     for (const port of workload.ports.filter(containerPort => containerPort.protocol === protocol)) {
-      note(usesByPort, String(port.port), true, port.name, workloadTitle(workload))
-      if (port.name !== '') note(usesByPort, port.name, false, String(port.port), workloadTitle(workload))
+      recordPortUse(usesByPort, String(port.port), true, port.name, workloadTitle(workload))
+      if (port.name !== '') recordPortUse(usesByPort, port.name, false, String(port.port), workloadTitle(workload))
     }
   }
   return [...usesByPort]
@@ -60,7 +61,13 @@ function containerPorts(rule: NetworkPolicyRule, context: PolicyContext, protoco
     }))
 }
 
-function note(usesByPort: Map<string, PortUse>, value: string, isNumber: boolean, name: string, holder: string): void {
+function recordPortUse(
+  usesByPort: Map<string, PortUse>,
+  value: string,
+  isNumber: boolean,
+  name: string,
+  holder: string,
+): void {
   const portUse = usesByPort.get(value) ?? { isNumber, names: new Set(), holders: new Set() }
   if (name !== '') portUse.names.add(name)
   portUse.holders.add(holder)

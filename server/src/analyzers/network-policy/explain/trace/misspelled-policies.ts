@@ -16,7 +16,10 @@ interface MisspelledPolicy {
   typo: LabelTypo
 }
 
-/** The first few of `policies`, none of which selects the pod. */
+/**
+ * Finds the first few policies whose podSelector misspells a label of the pod and matches no workload. Expects
+ * `policies` that do not select the pod.
+ */
 export function findMisspelledPolicies(
   policies: readonly IndexedPolicy[],
   pod: PodEndpoint,

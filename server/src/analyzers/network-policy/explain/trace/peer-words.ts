@@ -17,13 +17,13 @@ export function formatPeerMatchPhrase({ cause, peer, matches }: PeerResult, end:
     case 'not-a-pod':
       return `selects pods, but ${end.title} ${end.unknown ? 'is outside the pod network' : 'is an address'}`
     case 'other-namespace':
-      return asksAndFits(peer.podSelector, 'pod', end)
+      return isNonEmptyMatch(peer.podSelector, 'pod', end)
         ? `the labels match, but the peer selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
         : `selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
     case 'namespace-labels':
-      return `${fitting('pod', peer, end)}the namespace ${formatUnmetByNamespace(cause.unmet, end)}${formatByName(cause.unmet, end)}`
+      return `${formatMatchingPrefix('pod', peer, end)}the namespace ${formatUnmetByNamespace(cause.unmet, end)}${formatByName(cause.unmet, end)}`
     case 'pod-labels':
-      return `${fitting('namespace', peer, end)}the pod has ${formatUnmetRequirement(cause.unmet)}`
+      return `${formatMatchingPrefix('namespace', peer, end)}the pod has ${formatUnmetRequirement(cause.unmet)}`
     case 'outside':
       return `${cause.address} is not in ${quoteIfNeeded(cause.cidr)}`
     case 'excepted':
@@ -58,7 +58,7 @@ export const formatPeerTarget = (peerTarget: PeerTarget): string =>
       ? `the entity ${quoteIfNeeded(peerTarget.name)}`
       : `the name ${quoteIfNeeded(peerTarget.written)}`
 
-/** Words what the namespace of an end has instead of a label. If no file has the namespace, that is only assumed. */
+/** Formats a namespace's label mismatch: "has …", or "is assumed to have …" if the Namespace is in no file. */
 export function formatUnmetByNamespace(unmet: FailedRequirement, end: Endpoint): string {
   const isAssumed = end.type === 'pod' && end.isNamespaceAssumed && unmet.had === undefined
   return `${isAssumed ? 'is assumed to have' : 'has'} ${formatUnmetRequirement(unmet)}`
@@ -85,10 +85,12 @@ export function formatUnmetRequirement({ wanted, had, isDropped }: FailedRequire
 }
 
 /** "the pod matches, but " if the other selector has conditions, and all of them match. */
-const fitting = (what: 'pod' | 'namespace', peer: Peer, end: Endpoint): string =>
-  asksAndFits(what === 'pod' ? peer.podSelector : peer.namespaceSelector, what, end) ? `the ${what} matches, but ` : ''
+const formatMatchingPrefix = (what: 'pod' | 'namespace', peer: Peer, end: Endpoint): string =>
+  isNonEmptyMatch(what === 'pod' ? peer.podSelector : peer.namespaceSelector, what, end)
+    ? `the ${what} matches, but `
+    : ''
 
-function asksAndFits(selector: LabelSelector | undefined, what: 'pod' | 'namespace', end: Endpoint): boolean {
+function isNonEmptyMatch(selector: LabelSelector | undefined, what: 'pod' | 'namespace', end: Endpoint): boolean {
   if (!selector || selectsAll(selector) || end.type !== 'pod') return false
   return selectsLabels(selector, what === 'pod' ? end.labels : end.namespaceLabels)
 }
@@ -114,9 +116,9 @@ export function isNearPeer({ cause, peer }: PeerResult, end: Endpoint): boolean 
     case 'target':
       return cause.isLookupMissing
     case 'other-namespace':
-      return asksAndFits(peer.podSelector, 'pod', end)
+      return isNonEmptyMatch(peer.podSelector, 'pod', end)
     case 'pod-labels':
-      return cause.unmet.only || (cause.unmet.single && asksAndFits(peer.namespaceSelector, 'namespace', end))
+      return cause.unmet.only || (cause.unmet.single && isNonEmptyMatch(peer.namespaceSelector, 'namespace', end))
     case 'namespace-labels':
       return cause.unmet.single && isNearNamespace(cause.unmet, peer, end)
     default:
@@ -126,7 +128,7 @@ export function isNearPeer({ cause, peer }: PeerResult, end: Endpoint): boolean 
 
 function isNearNamespace(unmet: FailedRequirement, { podSelector }: Peer, end: Endpoint): boolean {
   const asksForPods = podSelector !== undefined && !selectsAll(podSelector)
-  return asksForPods ? asksAndFits(podSelector, 'pod', end) : unmet.only || isByName(unmet, end)
+  return asksForPods ? isNonEmptyMatch(podSelector, 'pod', end) : unmet.only || isByName(unmet, end)
 }
 
 const policyNamespace = (name: string): string =>

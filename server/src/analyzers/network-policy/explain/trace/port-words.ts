@@ -51,10 +51,10 @@ function formatNearness(cause: PortCause): string {
 }
 
 /** A port at most this far from a range was probably meant to be in it. */
-const JUST = 100
+const NEAR_MISS_DISTANCE = 100
 
 const isJustMissed = (cause: PortCause): cause is PortCause & { missedBy: number } =>
-  cause.type === 'number' && cause.missedBy !== undefined && Math.abs(cause.missedBy) <= JUST
+  cause.type === 'number' && cause.missedBy !== undefined && Math.abs(cause.missedBy) <= NEAR_MISS_DISTANCE
 
 /** The port that would match except for its protocol or the end of its range. */
 export const findNearestPort = (ports: readonly PortResult[]): PortResult | undefined =>

@@ -11,7 +11,10 @@ import type { ResolvedConnection } from '../side-result.ts'
 import { formatPeerMatchPhrase } from './peer-words.ts'
 import { findNearestPort, formatPolicyPort, formatPortCause, formatRequestedPort } from './port-words.ts'
 
-/** A rule with its peers and ports. Its place is the part that decides. `isClosest`: it needs the smallest repair. */
+/**
+ * Builds the trace step for a rule, with its peers and ports as children. The step points at the deciding part.
+ * `isClosest` marks the rule that needs the smallest repair.
+ */
 export function buildNetworkRuleStep(
   evaluation: NetworkPolicyRuleResult,
   side: ShownSide,
@@ -42,7 +45,7 @@ export function buildNetworkRuleStep(
     ...(isNear && matches !== true && { brief: `not for ${miss}` }),
     ...(matches === true && rule.action === 'Deny' && { denies: true }),
     ...(isNear && isClosest && { decides: true }),
-    // The reason of a match has its peer and its port.
+    // The reason of a matching rule already names its peer and port, so the children are marked as repeats.
     ...(steps.length > 0 && { steps: matches !== false ? steps.map(step => ({ ...step, repeats: true })) : steps }),
   }
 }
@@ -84,7 +87,7 @@ function formatMatchingPeer(result: PeerResult, { otherEnd }: SideResult): strin
 
 const anyone = ({ side }: SideResult): string => (side === 'egress' ? 'any destination' : 'any source')
 
-/** Expects a rule that does not match. */
+/** Describes why a rule does not match, and locates the peer or port at fault. */
 function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDetails {
   const { rule, peers, peerMatches, portMatches } = evaluation
   if (rule.noMatch !== undefined) return { reason: `${rule.noMatch}, so it does not match`, at: atEntry(rule.path) }
@@ -95,9 +98,9 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
   }
   if (portMatches === false) return { reason: 'matches neither the peer nor the port', at: atEntry(rule.path) }
   const near = findNearPeer(evaluation, side)
-  const told = near ?? (peers.length === 1 ? peers[0] : undefined)
-  if (!told) return { reason: `none of its ${peers.length} peers matches`, at: atEntry(rule.path) }
-  return { reason: formatPeerMatchPhrase(told, side.otherEnd), at: atValue(told.at) }
+  const shownPeer = near ?? (peers.length === 1 ? peers[0] : undefined)
+  if (!shownPeer) return { reason: `none of its ${peers.length} peers matches`, at: atEntry(rule.path) }
+  return { reason: formatPeerMatchPhrase(shownPeer, side.otherEnd), at: atValue(shownPeer.at) }
 }
 
 /** For a rule whose peers are not ruled out. An unknown address or label only may match. */

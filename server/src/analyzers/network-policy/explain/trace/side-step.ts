@@ -20,7 +20,10 @@ import { formatPolicyRank, formatSide, policyAllows } from './side-words.ts'
 
 const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
 
-/** One end of the connection: its policies and their rules. Where they have no order, the policy that decides comes first. */
+/**
+ * Builds the trace step for one side, with its policies as children. In the unordered NetworkPolicy tier, the deciding
+ * policy comes first.
+ */
 export function buildSideStep(
   evaluated: ShownSide,
   asking: ResolvedConnection,
@@ -61,7 +64,7 @@ function reasonOf(evaluated: SideResult): string {
 
 const sideTitle = ({ side, selectedEnd }: SideResult): string => `${side} of ${selectedEnd.title}`
 
-/** The first policy that decides, or else the pod's labels. */
+/** Returns the source location of a side's step: the deciding policy's selector, or else the pod's labels. */
 function sidePlace(
   { policies, selectedEnd, ruling }: SideResult,
   fallback: KubernetesObject,
@@ -125,6 +128,9 @@ const rejectedStep = ({ title, object, policy }: IndexedPolicy): StepDraft => ({
   object,
 })
 
+/**
+ * Builds the group step for the policies that do not select the pod. Each child says why, and near misses are marked.
+ */
 function otherSteps(
   others: readonly IndexedPolicy[],
   { selectedEnd, verdict, policies }: SideResult,
@@ -139,7 +145,8 @@ function otherSteps(
     const unmet = findRequirementUnmetByPod(selectedEnd, policy.podSelector, api)
     const { namespaceSelector } = policy.extension ?? {}
     const elsewhere = namespaceSelector && findUnmetRequirement(selectedEnd.namespaceLabels, namespaceSelector)
-    // The policies of a chart all differ in one label. One that selects another workload is meant for that workload.
+    // A chart's policies often differ in a single label. So a policy that selects another workload is only a near miss
+    // if it has a typo.
     const isUnused = () =>
       cluster.workloadsIn(selectedEnd.namespace).every(({ labels }) => findUnmetRequirement(labels, policy.podSelector))
     const mayBeMeant = () =>

@@ -7,7 +7,10 @@ import type { Assumption } from '../assumptions.ts'
 import type { PlacedRule, PolicyResult, SideResult } from '../results.ts'
 import { EFFECTS } from './rule-step.ts'
 
-/** What decides on one end: "no policy selects it", "2 policies isolate it". undefined: an address. */
+/**
+ * Summarizes what decides one side: "no policy selects it", "2 policies isolate it". Returns undefined if the selected
+ * end is an address.
+ */
 export function formatSide(evaluated: SideResult): string | undefined {
   const { selectedEnd, otherEnd: peer, conditions } = evaluated
   switch (evaluated.why) {
@@ -40,7 +43,7 @@ export function formatSide(evaluated: SideResult): string | undefined {
   }
 }
 
-/** The policies that a denial is about. */
+/** Lists the isolating policies that a denial is attributed to. */
 export const listDenyingPolicies = ({ by, policies }: SideResult): PolicyResult[] =>
   by ? [by] : policies.filter(({ selects, isolates }) => isolates && selects === true)
 

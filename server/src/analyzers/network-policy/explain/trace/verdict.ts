@@ -22,7 +22,10 @@ import {
   listDenyingPolicies,
 } from './side-words.ts'
 
-/** The sides that deny, or else those that are open, or else those whose rules allow the connection. */
+/**
+ * Picks the sides to explain, by precedence: sides that deny, sides whose verdict is uncertain, then sides whose rules
+ * allow the connection.
+ */
 export function findDecidingSides({ egress, ingress }: EvaluatedConnection): SideResult[] {
   const sides = [egress, ingress]
   const candidates = [
@@ -51,7 +54,10 @@ interface UnknownEnds {
   areLabelsIrrelevant: boolean
 }
 
-/** "Ingress rule 1 of db/from-shop allows TCP 5433, not TCP 5432" */
+/**
+ * Builds the reason for a verdict: the main sentence, its conditions, and notes on assumptions and unknown names. For
+ * example, "Ingress rule 1 of db/from-shop allows TCP 5433, not TCP 5432".
+ */
 export function describeConnectionVerdict(
   { evaluated, conditions: caseConditions }: ShownCase,
   { unknown, meant, areLabelsIrrelevant }: UnknownEnds,
@@ -83,7 +89,7 @@ export function describeConnectionVerdict(
     text,
     notes: [
       ...details,
-      ...(isUnread ? [] : deciding.flatMap(notesOn)),
+      ...(isUnread ? [] : deciding.flatMap(listSideNotes)),
       ...new Set(sides.flatMap(rejectionsOf)),
       ...(ports?.notes ?? []),
       ...[opposites.ipBlocks, opposites.namespaceLabels, opposites.untried].filter(line => line !== undefined),
@@ -96,8 +102,8 @@ export function describeConnectionVerdict(
   return withUnknownNames(reason, unknown, meant, areLabelsIrrelevant ? irrelevance : '')
 }
 
-/** The rules that have passed it on, and those behind which a proxy filters. */
-function notesOn({ side, passes, ruling, policies, verdict }: SideResult): string[] {
+/** Returns notes on a side's Pass rules, and on a matching rule whose layer 7 filters are not evaluated. */
+function listSideNotes({ side, passes, ruling, policies, verdict }: SideResult): string[] {
   const passed = passes.filter(pass => pass.evaluation !== ruling?.evaluation)
   const allowing = policies.flatMap(policy =>
     policy.allows === false
@@ -152,7 +158,10 @@ function formatAllowed(sides: readonly SideResult[]): string {
 export const describeDenialCause = (side: SideResult, asking: ResolvedConnection): string | undefined =>
   side.verdict === 'denied' ? formatDenial(side, asking, {})[0] : undefined
 
-/** The rule to change, and then what its peer lacks, unless a line of `opposites` says so. */
+/**
+ * Explains a denial. The first sentence names the deny rule, the closest rule or the isolating policies. A second can
+ * say why the nearest peer fails, unless `opposites` already does.
+ */
 function formatDenial(evaluated: SideResult, asking: ResolvedConnection, opposites: OppositeVerdicts): string[] {
   const { side, selectedEnd, otherEnd: peerEndpoint, ruling } = evaluated
   if (ruling) return [`${capitalize(side)} ${formatRuling(ruling)}`]
@@ -187,7 +196,10 @@ function formatDenial(evaluated: SideResult, asking: ResolvedConnection, opposit
   ]
 }
 
-/** Charts give a policy the name of its workload, so the sentence has to tell which is which. */
+/**
+ * Formats "X denies all ingress of Y". Adds "the policy" and "the pod" if both have the same name, as is common in
+ * charts.
+ */
 function describeDenyAll(titles: readonly string[], { side, selectedEnd }: SideResult): string {
   const denial = `${titles.join(' and ')} ${titles.length > 1 ? 'deny' : 'denies'} all ${side}`
   if (!titles.includes(selectedEnd.title)) return `${denial} of ${selectedEnd.title}`

@@ -46,7 +46,10 @@ export default defineCheck<PolicyContext>()({
   },
 })
 
-/** Every pod has the account "default" unless it asks for another, so a role of that account says little about this pod. */
+/**
+ * Guesses whether a workload calls kube-apiserver. The service account "default" is shared by all pods that name no
+ * other, so its roles are no evidence.
+ */
 const mayNeedApiServer = (workload: Workload, { cluster }: PolicyContext): boolean =>
   isApiClient(workload, cluster) && readPodTexts(workload).serviceAccountName !== 'default'
 
@@ -63,7 +66,9 @@ function candidatesOf(context: PolicyContext): readonly Workload[] {
   return isNamespaced(object) ? cluster.workloadsIn(namespaceOfPolicy(policy)) : cluster.workloads
 }
 
-/** Of the policies that cut the pods off from kube-apiserver, the one that should get the rule. */
+/**
+ * Finds the policy to report if a workload cannot reach kube-apiserver: the most specific one that isolates its egress.
+ */
 function findBlamedPolicy(workload: Workload, context: PolicyContext): IndexedPolicy | undefined {
   if (workload.incomplete || workload.hostNetwork || !isFinalObject(workload.object)) return undefined
   const pod = runningPodOfWorkload(workload, context)
@@ -80,11 +85,13 @@ function findBlamedPolicy(workload: Workload, context: PolicyContext): IndexedPo
 const hasRuleForApiServer = (policy: NetworkPolicy, context: PolicyContext): boolean =>
   !policy.extension && (policy.egress.some(listsApiServerPort) || findApiServerAttempts(policy, context).length > 0)
 
-/** A rule that denies it shows that this is intended, and no further rule could allow it. */
+/**
+ * Checks for an explicit deny rule, which shows that the denial is intended, and which no added rule could override.
+ */
 const isDeniedByRule = (pod: PodEndpoint, context: PolicyContext): boolean =>
   apiServerPorts(context.cluster).every(({ port }) => mayDenyTcpPort(pod, 'Egress', API_SERVER, port, context))
 
-/** The order does not depend on that of the files. */
+/** Sorts the most specific policy first, regardless of the order of the files. */
 const bySpecificity = (a: IndexedPolicy, b: IndexedPolicy): number =>
   Number(a.namespace === CLUSTER_WIDE) - Number(b.namespace === CLUSTER_WIDE) ||
   Number(selectsAll(a.policy.podSelector)) - Number(selectsAll(b.policy.podSelector)) ||

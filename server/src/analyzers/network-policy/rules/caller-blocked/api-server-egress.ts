@@ -1,4 +1,4 @@
-/** What the checks of the way to kube-apiserver have in common. */
+/** Shared code for the checks of egress to kube-apiserver. */
 import { listAnd } from '../../../../base/wording.ts'
 import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../../cluster/network-policy-kinds.ts'
@@ -43,13 +43,17 @@ const rulesWithApiPort = ({ egress }: NetworkPolicy, { cluster }: PolicyContext)
 /** A peer that was written for kube-apiserver, but does not match it. */
 interface Attempt {
   peer: Peer
-  /** False if it can also be meant for pods. */
+  /** False if the peer could also be intended for pods. */
   isCertain: boolean
 }
 
 export const findApiServerAttempts = (policy: NetworkPolicy, context: PolicyContext): Attempt[] =>
   rulesWithApiPort(policy, context).flatMap(rule => rule.peers.flatMap(peer => asAttempt(peer, rule, context) ?? []))
 
+/**
+ * Guesses whether a peer is intended for kube-apiserver: an ipBlock with its cluster IP, or selectors for "default",
+ * kube-system or all namespaces.
+ */
 function asAttempt(peer: Peer, rule: NetworkPolicyRule, context: PolicyContext): Attempt | undefined {
   const { ipBlock, namespaceSelector, podSelector } = peer
   if (ipBlock) return isOnlyApiServiceIp(ipBlock) ? { peer, isCertain: true } : undefined
@@ -70,7 +74,10 @@ function asAttempt(peer: Peer, rule: NetworkPolicyRule, context: PolicyContext):
 const hasValue = ({ matchLabels }: LabelSelector, ...values: string[]): boolean =>
   [...matchLabels.values()].some(value => values.includes(value))
 
-/** Not preferred: the author of the policy decides what it allows. */
+/**
+ * Returns the fix that adds an egress rule for kube-apiserver. It is not preferred, because the author decides what a
+ * policy allows.
+ */
 export function allowApiServerFix(
   indexed: Pick<IndexedPolicy, 'policy' | 'object'>,
   { cluster }: PolicyContext,

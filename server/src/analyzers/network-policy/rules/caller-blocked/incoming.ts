@@ -47,7 +47,10 @@ export default defineCheck<PolicyContext>()({
   },
 })
 
-/** An ingress controller is reached from outside. Without a way in, nothing hints at one in this namespace. */
+/**
+ * Checks whether a namespace accepts traffic from outside the cluster, which suggests that it may host an ingress
+ * controller.
+ */
 const hasEntrance = (cluster: ManifestCluster, namespace: string): boolean =>
   cluster.servicesIn(namespace).some(({ type }) => type === 'LoadBalancer' || type === 'NodePort') ||
   cluster.workloadsIn(namespace).some(({ hostNetwork }) => hostNetwork)

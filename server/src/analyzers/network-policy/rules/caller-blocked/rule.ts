@@ -1,6 +1,6 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
-import { networkPolicyExample, WEB_TARGET, webServiceExample } from '../../lint/example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT, webServiceExample } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import apiClient from './api-client.ts'
 import apiServer from './api-server.ts'
@@ -17,7 +17,7 @@ egress:
       - ${to}
     ports:
       - port: 6443`),
-    WEB_TARGET,
+    WEB_DEPLOYMENT,
     webServiceExample('LoadBalancer'),
   )
 

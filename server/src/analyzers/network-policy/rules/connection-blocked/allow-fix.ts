@@ -1,4 +1,6 @@
-/** The edits of "allow" as a quick fix, which can change one policy and add others after it. */
+/**
+ * Offers the edits of `allow` as a quick fix. A fix can only change the checked policy, and add new policies after it.
+ */
 
 import { isSameObject } from '../../../../objects/object.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'

@@ -1,4 +1,4 @@
-/** The calls in the settings of workloads that policies deny, grouped by their cause. */
+/** Finds the calls (Service addresses in a workload's configuration) that policies deny, and groups them by cause. */
 import { groupBy } from '../../../../base/group-by.ts'
 import type { Setting } from '../../../../cluster/read-settings.ts'
 import { isFinalObject } from '../../../../objects/object.ts'
@@ -19,15 +19,18 @@ export interface BlockedCall extends BlockedConnection {
   setting: Setting
 }
 
-/** A call, as one of those that have the same cause. */
+/** A blocked call with the cause that it is grouped by. */
 export interface CausedCall {
   call: BlockedCall
-  /** The Service that denies it, the workload whose egress denies it, or the ConfigMap that asks for it. */
+  /**
+   * The Service whose pods deny ingress, the workload whose egress is denied, or the ConfigMap that contains the
+   * address.
+   */
   cause: object
   denial: BlockingSide
 }
 
-/** All policies of a cluster have the same evaluator. */
+/** A per-cluster cache: all policies of a cluster share one evaluator. */
 const causesByEvaluator = new WeakMap<Evaluator, CausedCall[][]>()
 
 /** Lists the blocked calls of the whole cluster, with one list for each cause. */
@@ -51,8 +54,8 @@ function listBlockedCalls(context: PolicyContext): BlockedCall[] {
 }
 
 /**
- * Finds the blocked ones among calls with the same setting and Service. If the setting serves another workload, it may come
- * from a common block, and does not show that this one connects.
+ * Finds the blocked calls among calls with the same setting and Service. If the call works for another workload, the
+ * setting may be shared configuration, and is no evidence that the blocked client connects.
  */
 function findBlockedAmong(calls: readonly ConfiguredCall[], context: PolicyContext): BlockedCall[] {
   const servedClients = new Set(calls.filter(call => mayWork(call, context)).map(({ client }) => client))
@@ -84,7 +87,7 @@ function toBlockedCall(call: ConfiguredCall, context: PolicyContext): BlockedCal
   return denials.length > 0 ? { ...connection, denials, setting } : undefined
 }
 
-/** Gives each call the one of its possible causes that most calls have. */
+/** Groups the calls by cause. A call with several possible causes gets the most frequent one. */
 function groupByCause(calls: readonly BlockedCall[]): CausedCall[][] {
   const candidates = calls.map(listPossibleCauses)
   const candidatesByCause = groupBy(candidates.flat(), ({ cause }) => cause)

@@ -73,10 +73,10 @@ function isClosedByPolicy(workload: Workload, context: PolicyContext): boolean {
 const hasBlockedCall = (service: Service, context: PolicyContext): boolean =>
   listBlockedCallsByCause(context).some(calls => calls.some(({ call }) => call.service === service))
 
-/** All policies of a cluster have the same evaluator. */
+/** A per-cluster cache: all policies of a cluster share one evaluator. */
 const namingRulesByEvaluator = new WeakMap<Evaluator, Map<Workload, NamingRule[]>>()
 
-/** Lists the egress rules in policies for specific pods that name a workload. */
+/** Lists the egress rules whose peers select a workload by label. Policies for a whole namespace are skipped. */
 function listNamingRules(workload: Workload, context: PolicyContext): readonly NamingRule[] {
   const rulesByWorkload = namingRulesByEvaluator.get(context.evaluator) ?? indexNamingRules(context)
   namingRulesByEvaluator.set(context.evaluator, rulesByWorkload)
@@ -101,20 +101,33 @@ const focusOn = ({ policy, object }: IndexedPolicy, context: PolicyContext): Pol
   object,
 })
 
-/** Finds a connection that a rule allows to closed pods, if they have a Service and its port, and no part of the rule works. */
-function findRefusedConnection(namingRule: NamingRule, context: PolicyContext): RefusedConnection | undefined {
-  const { indexed, to } = namingRule
-  const from = selectedWorkloads(focusOn(indexed, context)).find(workload => workload !== to)
-  const services = context.lookup
-    .services(to.namespace, to.labels)
-    .filter(service => listServiceWorkloads(service, context.cluster).includes(to))
+/**
+ * Builds a sample connection that an egress rule allows and the destination denies. For example, web's policy allows
+ * egress to db on port 5432, but db accepts no ingress. Returns undefined without evidence that the connection is needed.
+ */
+function findRefusedConnection(egressRule: NamingRule, context: PolicyContext): RefusedConnection | undefined {
+  const { indexed: clientPolicy, to: destination } = egressRule
+  const client = selectedWorkloads(focusOn(clientPolicy, context)).find(workload => workload !== destination)
+  if (!client) return undefined
+
+  // A Service and a matching port show that the destination expects connections.
+  const services = listServicesOfWorkload(destination, context)
   const [service] = services
-  const port = findPortOfRule(namingRule, services, context)
-  if (!from || !service || !port || mayPartlyWork(namingRule, from, context)) return undefined
-  const connection = { ...namingRule, from, service, port }
+  const port = findPortOfRule(egressRule, services, context)
+  if (!service || !port) return undefined
+
+  // If the rule works for another destination, it may match this workload only by accident.
+  if (mayPartlyWork(egressRule, client, context)) return undefined
+
+  const connection = { ...egressRule, from: client, service, port }
   const denials = findDenials(connection, context)
   return denials[0]?.side === 'ingress' ? { ...connection, denials } : undefined
 }
+
+const listServicesOfWorkload = (workload: Workload, { lookup, cluster }: PolicyContext): Service[] =>
+  lookup
+    .services(workload.namespace, workload.labels)
+    .filter(service => listServiceWorkloads(service, cluster).includes(workload))
 
 /** Finds a port that the rule allows, and that the pods declare or their Services target. */
 function findPortOfRule(

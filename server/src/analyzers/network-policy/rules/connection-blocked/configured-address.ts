@@ -38,7 +38,10 @@ export default defineCheck<PolicyContext>()({
   },
 })
 
-/** Whether a chart leaves the rules of a policy to the user who switches it on. */
+/**
+ * Checks whether the policy is disabled by default and has no rules, so that the chart expects the user who enables it
+ * to add them.
+ */
 const isLeftToChartUser = ({ side }: BlockingSide, { isEnabledForCheck, policy }: PolicyContext): boolean =>
   isEnabledForCheck && policy[side].length === 0
 

@@ -1,4 +1,7 @@
-/** The Services that the settings of workloads name. They do not depend on policies. */
+/**
+ * Infers calls between workloads from the Service addresses in their settings (env, command, args and ConfigMaps),
+ * regardless of policies.
+ */
 import { memoize } from '../../../../base/memoize.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { readPodSettings, type Setting } from '../../../../cluster/read-settings.ts'

@@ -33,7 +33,7 @@ export interface BlockingSide {
   side: TrafficSide
   /** The NetworkPolicies that isolate this end, the most specific one first. */
   policies: IndexedPolicy[]
-  /** The one that gets the problem. */
+  /** The policy at which the problem is reported. */
   blamed: IndexedPolicy
 }
 
@@ -57,7 +57,10 @@ const createEndpoints = (cluster: ManifestCluster) =>
     }),
   )
 
-/** Returns the pods of a workload without assumptions: an ipBlock may match them, and so may any namespace if they name none. */
+/**
+ * Returns a conservative endpoint for a workload: any ipBlock may match it, and so may any namespaceSelector if the
+ * workload has no namespace.
+ */
 export const toCautiousEndpoint = (workload: Workload, { cluster }: PolicyContext): PodEndpoint =>
   cluster.memo(createEndpoints)(workload)
 
@@ -77,7 +80,10 @@ export function findDenials(connection: WantedConnection, context: PolicyContext
 const isFullyKnown = ({ object, incomplete, hostNetwork, namespace }: Workload, { cluster }: PolicyContext): boolean =>
   !incomplete && !hostNetwork && isFinalObject(object) && !mayBeInGap(cluster, DECIDING_KINDS, namespace)
 
-/** Finds the NetworkPolicies that isolate a workload; undefined if there are none, or if unknown ones have a say. */
+/**
+ * Finds the NetworkPolicies that isolate a workload, and which to report. Returns undefined if there are none, or if
+ * unknown policies may apply.
+ */
 export function findIsolation(workload: Workload, side: TrafficSide, context: PolicyContext): BlockingSide | undefined {
   const isolating = policiesIsolatingWorkload(workload, directionOfSide(side), context) ?? []
   const isInNamespace = ({ namespace }: IndexedPolicy) => namespace === workload.namespace
@@ -88,7 +94,7 @@ export function findIsolation(workload: Workload, side: TrafficSide, context: Po
   return blamed && { side, policies, blamed }
 }
 
-/** Orders policies independently of the order of the files. */
+/** Sorts the most specific policy first, regardless of the order of the files. */
 const bySpecificity = (side: TrafficSide) => (a: IndexedPolicy, b: IndexedPolicy) =>
   Number(selectsAll(a.policy.podSelector)) - Number(selectsAll(b.policy.podSelector)) ||
   b.policy[side].length - a.policy[side].length ||

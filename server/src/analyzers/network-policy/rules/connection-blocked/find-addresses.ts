@@ -4,9 +4,9 @@ import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 /** A host that has the form of a Service's name. */
 export interface WrittenAddress {
   service: string
-  /** undefined: that of the pod. */
+  /** undefined means the client's own namespace. */
   namespace: string | undefined
-  /** As written, or by the scheme. */
+  /** The written port, or else the default port of the URL's scheme. */
   port: number | undefined
 }
 
@@ -20,7 +20,7 @@ const SERVICE_HOST = /^([a-z][a-z\d-]*)(?:\.([a-z\d-]+)(\.svc(?:\..*)?)?)?$/
 /** What a URL has before its host: the scheme, and perhaps a user. */
 const URL_START = /\b([a-z][a-z\d+]*):\/\/(?:[^\s/@]*@)?$/i
 
-/** What follows the user of a URL, which can look like a host. */
+/** Matches the rest of a URL's credentials, so that a user name is not mistaken for a host. */
 const REST_OF_USER = /^[^\s/@,"']*@/
 
 const PORT = /^:(\d+)(?![\w-])/
@@ -28,7 +28,7 @@ const PORT = /^:(\d+)(?![\w-])/
 /** A variable continues the host, or is its port. */
 const OPEN_END = /^(?::[^\s"']|[${])/
 
-/** The characters on each side of a host that are read. It keeps the time for a long line linear. */
+/** How many characters to read on each side of a host. The limit keeps the time linear in the length of the line. */
 const SURROUNDINGS = 200
 
 const PORTS_BY_SCHEME = new Map(Object.entries({ http: 80, ws: 80, https: 443, wss: 443 }))

@@ -13,7 +13,10 @@ import type { WantedConnection } from './denials.ts'
 export const isOppositeDirectionAdmitted = ({ from, to }: WantedConnection, context: PolicyContext): boolean =>
   hasRuleForPeer(from, 'Ingress', to, context) || hasRuleForPeer(to, 'Egress', from, context)
 
-/** A selector that matches both workloads shows no direction, so it does not count. */
+/**
+ * Checks whether a policy of `selectedEnd` allows `peerWorkload` by label. A selector that matches both workloads
+ * implies no direction, so it does not count.
+ */
 function hasRuleForPeer(
   selectedEnd: Workload,
   direction: Direction,

@@ -1,6 +1,6 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
-import { networkPolicyExample, WEB_TARGET, webServiceExample } from '../../lint/example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT, webServiceExample } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import closedDestination from './closed-destination.ts'
 import configuredAddress from './configured-address.ts'
@@ -36,7 +36,7 @@ ingress:
       - port: 8080`
 
 const example = (spec: string): string =>
-  joinDocuments(networkPolicyExample(spec), CLIENT, WEB_TARGET, webServiceExample())
+  joinDocuments(networkPolicyExample(spec), CLIENT, WEB_DEPLOYMENT, webServiceExample())
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/connection-blocked',

@@ -31,7 +31,8 @@ export default defineCheck<PolicyContext>()({
     const isWarning =
       blocked.length * 2 >= pods.length &&
       hasDeployed &&
-      (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(context) && !isOnlyForApi(context)))
+      (overTcp !== undefined ||
+        (policy.egress.some(needsNames) && hasOtherObjectsInNamespace(context) && !isOnlyForApi(context)))
     report(
       overTcp ? 'tcp' : pod === undefined ? 'blocked' : 'some',
       atKey(sectionPath(policy, 'Egress')),
@@ -58,8 +59,11 @@ const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
         coversSelector(policy.podSelector, otherPolicy.podSelector),
     )
 
-/** Whether the files have more of the namespace than this policy. If not, other policies may allow DNS. */
-function isShown({ policy, cluster, lookup }: PolicyContext): boolean {
+/**
+ * Checks whether the files have a workload or another policy in the namespace. If not, policies elsewhere may allow
+ * DNS.
+ */
+function hasOtherObjectsInNamespace({ policy, cluster, lookup }: PolicyContext): boolean {
   const namespace = namespaceOfPolicy(policy)
   return cluster.workloadsIn(namespace).length > 0 || lookup.policiesIn(namespace).length > 1
 }

@@ -1,7 +1,7 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
 import missingDnsRule from '../../cilium/missing-dns-rule.ts'
-import { networkPolicyExample, WEB_TARGET } from '../../lint/example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import noDnsRule from './no-dns-rule.ts'
 import noEgressRules from './no-egress-rules.ts'
@@ -42,8 +42,8 @@ export default defineRule<PolicyContext>()({
       'A default deny for the whole namespace, a policy that blocks both directions completely, and rules for port 53 with unknown peers, which may be a custom DNS server. The severity is information if only TCP is missing, if the policy has no egress rules or only rules for addresses and kube-apiserver, if other policies allow DNS for most of the pods, or if the files contain nothing else of the namespace. If no rule opens port 53, toFQDNs is not reported while a remote chart or another unknown source may have the dns rule. If only its own policy opens the port, it is then information.',
     fixes:
       'Adds a rule for the DNS pods in kube-system, the missing protocol, or a dns rule for all names. Only TCP next to UDP is a preferred fix.',
-    bad: joinDocuments(networkPolicyExample(TO_WEB), WEB_TARGET),
-    good: joinDocuments(networkPolicyExample(TO_WEB + TO_DNS), WEB_TARGET),
+    bad: joinDocuments(networkPolicyExample(TO_WEB), WEB_DEPLOYMENT),
+    good: joinDocuments(networkPolicyExample(TO_WEB + TO_DNS), WEB_DEPLOYMENT),
   },
   checks: [noDnsRule, noEgressRules, udpOnly, missingDnsRule],
 })

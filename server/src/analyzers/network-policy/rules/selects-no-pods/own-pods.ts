@@ -59,7 +59,9 @@ export const ownPods = defineCheck<PolicyContext>()({
   },
 })
 
-/** Cilium gives pods labels of its own, so its selectors are only compared with a workload that has their name. */
+/**
+ * Cilium adds its own labels to pods, so its policies are only reported if they miss a workload with a matching name.
+ */
 export const ciliumOwnPods = defineCheck<PolicyContext>()({
   messages,
   check(context, { report }) {
@@ -81,7 +83,10 @@ function reportNamesake(selector: LabelSelector, workload: Workload, report: Rep
   report('namesake', atKey(selector.path), data, { related, fixes: selectWorkloadFixes(selector, workload) })
 }
 
-/** All policies of a kustomization report the same place in it, so they have one problem together. */
+/**
+ * Reports the label in the kustomization that adds it, so that all affected policies share one problem. The fallback is
+ * the policy's selector.
+ */
 function reportAddedLabel(label: Label, addedBy: AddedLabels, { policy, object }: PolicyContext, report: Report): void {
   const { source } = addedBy
   const data = { label: formatLabelEntry(label) }

@@ -1,6 +1,6 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
-import { networkPolicyExample, WEB_TARGET } from '../../lint/example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { ownPods } from './own-pods.ts'
 import peers from './peers.ts'
@@ -16,7 +16,7 @@ ingress:
       - podSelector:
           matchLabels:
             ${peer}`),
-    WEB_TARGET,
+    WEB_DEPLOYMENT,
   )
 
 export default defineRule<PolicyContext>()({

@@ -31,7 +31,7 @@ export default defineCheck<PolicyContext>()({
       const service = cluster.services.find(({ clusterIPs }) => clusterIPs.some(ip => containsIp(cidr, ip)))
       if (!service) continue
       const data = { cidr: cidr.text, service: `${service.namespace}/${service.name}` }
-      const fixes = pickPods(service, rule, peer, podsOf)
+      const fixes = selectServicePodsFixes(service, rule, peer, podsOf)
       report(service.selector.size > 0 ? 'service' : 'endpoints', atValue([...ipBlock.path, 'cidr']), data, { fixes })
     }
   },
@@ -39,8 +39,11 @@ export default defineCheck<PolicyContext>()({
 
 const isNarrow = ({ family, prefix }: Cidr): boolean => prefix >= (family === 4 ? NARROW : 120)
 
-/** The ports of a rule apply to all of its peers, so they are changed only if this is the only peer. */
-function pickPods(
+/**
+ * Returns a fix that replaces an ipBlock with the Service's selector, and its ports with the targetPorts. There is no
+ * fix if that would change the ports for other peers.
+ */
+function selectServicePodsFixes(
   service: Service,
   rule: NetworkPolicyRule,
   { path }: Peer,

@@ -1,6 +1,6 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
-import { WEB_TARGET, webPortPolicyExample, webServiceExample } from '../../lint/example.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import clusterIp from './cluster-ip.ts'
 import port from './port.ts'
@@ -15,8 +15,8 @@ export default defineRule<PolicyContext>()({
       'Services and pods that are not in the checked files, ports that a container has or that a Service targets, egress on several ports to every pod of the cluster, and ranges wider than /24. If the rule applies to all pods of a namespace, a port is information, because the files may not contain all of them. If the rule also allows the port of the pods, it is a hint.',
     fixes:
       "Changes the port to that of the pods. Replaces an ipBlock with the Service's selector, which is not applied automatically.",
-    bad: joinDocuments(webPortPolicyExample(80), WEB_TARGET, webServiceExample()),
-    good: joinDocuments(webPortPolicyExample(8080), WEB_TARGET, webServiceExample()),
+    bad: joinDocuments(webPortPolicyExample(80), WEB_DEPLOYMENT, webServiceExample()),
+    good: joinDocuments(webPortPolicyExample(8080), WEB_DEPLOYMENT, webServiceExample()),
   },
   checks: [port, clusterIp],
 })

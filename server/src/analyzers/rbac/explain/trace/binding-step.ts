@@ -10,14 +10,17 @@ import type { GrantedRole } from '../../rbac-index.ts'
 import { formatRoleRule, formatSubject } from '../../words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 
-/** A binding that matches the user: its subject, its role, and the role's rules. `isClosest`: the reason is about it. */
+/**
+ * Builds the trace step for a binding that matches the user, with child steps for its subject and its role. `isClosest`
+ * is true if the denial's reason refers to this binding.
+ */
 export function buildBindingStep(evaluation: BindingResult, request: RequestAttributes, isClosest: boolean): StepDraft {
   const { binding, answer, subject } = evaluation
   const { object, model, title } = binding
   const subjectStep: StepDraft[] = subject
     ? [
         {
-          // The lines of the subject decide together with those of the rule.
+          // If the request is allowed, the subject's lines are marked as decisive, like the rule's lines.
           role: answer === true ? 'rule' : 'condition',
           label: 'subject',
           result: 'match',
@@ -101,7 +104,7 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
   }
 }
 
-/** A RoleBinding of the user that does not apply where the request is. */
+/** Builds the trace step for a RoleBinding of the user that is not in the request's namespace. */
 export function buildOutOfScopeStep(
   evaluation: BindingResult,
   request: RequestAttributes,
@@ -125,7 +128,10 @@ export function buildOutOfScopeStep(
 export const formatBindingNamespace = ({ binding }: BindingResult): string =>
   binding.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(binding.namespace)}`
 
-/** Either the rules of the role are unknown, or who has them. */
+/**
+ * Describes why a binding's result is uncertain, for `dependsOn`: the binding is templated, or its role's rules are
+ * unknown.
+ */
 export function describeBindingUncertainty({ given, rule, binding }: BindingResult): string {
   if (rule) return `what a template fills in for ${binding.title}`
   if (given.isCut) return `the rules of ${given.title}, ${formatUnknownRole(given)}`

@@ -11,7 +11,10 @@ import type { PolicyRule } from '../../model.ts'
 import { formatRoleRule } from '../../words.ts'
 import { formatListResult } from './list-words.ts'
 
-/** The results of a role's rules, up to the one that allows the request. `closest` needs the smallest repair. */
+/**
+ * Builds a trace step for each rule of a role, up to the first rule that allows the request. `closest`, the nearest
+ * miss, is marked as decisive.
+ */
 export function buildRoleRuleSteps(
   rules: readonly EffectiveRule[],
   request: RequestAttributes,
@@ -26,7 +29,8 @@ export function buildRoleRuleSteps(
 function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
   const { rule, index, from } = effective
   const missed = lists.filter(listResult => listResult.answer === false)
-  const failed = missed.find(isTarget) ?? missed[0] ?? lists.find(listResult => hasConditions(listResult.answer))
+  const failed =
+    missed.find(isResourceOrUrlList) ?? missed[0] ?? lists.find(listResult => hasConditions(listResult.answer))
   const isOpen = hasConditions(answer)
   const reason = failed && !isOpen ? `${failed.list}: ${formatListResult(failed)}` : formatGrant(rule, lists)
   return {
@@ -46,8 +50,10 @@ function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
   }
 }
 
-/** If a rule is about something else, its verbs do not matter. */
-const isTarget = ({ list }: ListResult): boolean => list === 'resources' || list === 'nonResourceURLs'
+/**
+ * A mismatch in these lists is reported first, because the verbs of a rule for another resource or URL are irrelevant.
+ */
+const isResourceOrUrlList = ({ list }: ListResult): boolean => list === 'resources' || list === 'nonResourceURLs'
 
 const briefOf = ({ list, had }: ListResult): string =>
   had !== '' ? `lacks ${quoteValue(had)}` : list === 'apiGroups' ? 'not the core group' : 'only for some names'

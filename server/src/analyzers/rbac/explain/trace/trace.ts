@@ -10,7 +10,10 @@ import { buildBindingStep, buildOutOfScopeStep } from './binding-step.ts'
 import { buildUnboundRoleStep } from './unbound-role.ts'
 import { findClosestBinding } from './verdict.ts'
 
-/** One step for each binding that matches the user, then near misses; `fallback` is the object for steps without their own. */
+/**
+ * Builds the explanation tree of a decision: one step for each binding that matches the user, then the near misses.
+ * Steps without an object of their own point to `fallback`.
+ */
 export function buildRbacTrace(
   decision: RbacDecision,
   request: RequestAttributes,
@@ -35,7 +38,7 @@ export function buildRbacTrace(
       .map(result =>
         (result.scope === false ? buildOutOfScopeStep : buildBindingStep)(result, request, deciding.includes(result)),
       ),
-    ...rest(results, 'also for this user'),
+    ...buildMoreBindingsStep(results, 'also for this user'),
     ...unbound
       .slice(0, DISPLAY_LIMITS.items)
       .map((role, i) => buildUnboundRoleStep(role, request, results.length === 0 && i === 0, preview)),
@@ -47,8 +50,8 @@ export function buildRbacTrace(
 }
 
 /**
- * The bindings that the reason of a denial is about. No RoleBinding can allow a cluster-wide request, so the user's
- * ClusterRoleBindings come before one that nearly does.
+ * Returns the bindings to highlight as the cause of a denial. No RoleBinding can allow a cluster-wide request, so for
+ * such a request the user's ClusterRoleBindings precede the closest RoleBinding.
  */
 function findDecidingBindings(decision: RbacDecision, request: RequestAttributes): BindingResult[] {
   const closest = findClosestBinding(decision, request)
@@ -58,7 +61,10 @@ function findDecidingBindings(decision: RbacDecision, request: RequestAttributes
   return [...nearestFirst(clusterWide).slice(0, DISPLAY_LIMITS.names), closest]
 }
 
-/** Without a rule that nearly matches, the largest role that is not shared with a group is the most likely place for a new rule. */
+/**
+ * Sorts bindings by how likely their role is the place for a fix: near misses first, then roles that are not bound
+ * through a group, then larger roles.
+ */
 function nearestFirst(bindings: readonly BindingResult[]): BindingResult[] {
   const hasNearRule = ({ nearest }: BindingResult) => nearest() !== undefined
   const isForGroup = ({ subject }: BindingResult) => subject?.kind === 'Group'
@@ -76,7 +82,7 @@ const grantingFirst = (bindings: readonly BindingResult[]): BindingResult[] => [
   ...bindings.filter(({ answer }) => answer !== true),
 ]
 
-function rest(bindings: readonly BindingResult[], reason: string): StepDraft[] {
+function buildMoreBindingsStep(bindings: readonly BindingResult[], reason: string): StepDraft[] {
   const first = bindings[DISPLAY_LIMITS.items]
   if (!first) return []
   const count = bindings.length - DISPLAY_LIMITS.items

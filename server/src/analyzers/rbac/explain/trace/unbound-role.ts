@@ -1,4 +1,4 @@
-/** The sentence and the step for a role without a binding: what it would decide once it is bound. */
+/** Explains what a role without a binding would decide once it is bound, as a sentence and as a trace step. */
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atValue } from '../../../../yaml/path.ts'
@@ -28,7 +28,10 @@ function formatOutcome({ role, rule, nearest, isInScope }: UnboundRole, annotati
   return `${name} allows it, ${annotation.step.result === 'match' ? 'and' : 'but'} ${annotation.text}`
 }
 
-/** The role with its rules and its annotation. `isClosest`: the reason of the verdict is about this role. */
+/**
+ * Builds the trace step for an unbound role, with child steps for its rules and its bucket annotation. `isClosest` is
+ * true if the denial's reason refers to this role.
+ */
 export function buildUnboundRoleStep(
   unbound: UnboundRole,
   request: RequestAttributes,

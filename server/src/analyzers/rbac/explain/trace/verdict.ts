@@ -12,7 +12,7 @@ import { formatBindingNamespace, formatBindingResult, formatUnknownRole } from '
 import { formatNearRule } from './list-words.ts'
 import { formatUnboundRole } from './unbound-role.ts'
 
-/** "Rule 1 of ClusterRole viewer allows it" */
+/** Returns the one-sentence reason for a decision, with notes: "Rule 1 of ClusterRole viewer allows it". */
 export function formatRbacDecision(
   decision: RbacDecision,
   request: RequestAttributes,
@@ -43,7 +43,10 @@ export function formatRbacDecision(
   }
 }
 
-/** If the names are long, only the tree has the binding. */
+/**
+ * Names the rule that allows the request. The binding is omitted if the text would be too long; the trace still shows
+ * it.
+ */
 function formatGrant(evaluation: BindingResult): string {
   const { binding, given } = evaluation
   const number = ruleIndexOfResult(evaluation)
@@ -52,7 +55,10 @@ function formatGrant(evaluation: BindingResult): string {
   return full.length > DISPLAY_LIMITS.reason ? short : full
 }
 
-/** The user's own binding that needs the smallest repair. Bindings of others never count, because they can be for administrators. */
+/**
+ * Returns the user's binding that comes closest to allowing the request. Other subjects' bindings are ignored, because
+ * they may be meant for administrators.
+ */
 export function findClosestBinding(
   { bindings, outside }: RbacDecision,
   { namespace }: RequestAttributes,
@@ -96,7 +102,10 @@ function notGranted(bindings: readonly BindingResult[]): string {
     : `No rule of ${titles.join()} allows it`
 }
 
-/** A subject with the wrong namespace or kind leaves the user without any binding. */
+/**
+ * Returns a note if a service account has no binding, but a subject with the same name and another namespace or kind
+ * would be allowed.
+ */
 function namesakeNotes({ bindings, outside, forOthers }: RbacDecision, { user = '' }: RequestAttributes): string[] {
   const account = parseServiceAccountUser(user)
   if (!account || bindings.length + outside.length > 0) return []

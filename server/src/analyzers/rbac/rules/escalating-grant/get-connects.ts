@@ -32,15 +32,15 @@ export default defineCheck<RbacContext>()({
       const data = { item, what, minor: formatMinor(further?.since ?? version) }
       if (further && !isVersionAssumed) report('not-enough', at, data)
       else {
-        const isGrave = !further && memo(createDangers)({ ...rule, resources: [item], verbs: ['create'] })
+        const isGrave = !further && memo(createDangerTest)({ ...rule, resources: [item], verbs: ['create'] })
         report(further ? 'either' : 'connects', at, data, { severity: isGrave ? 'warning' : 'information' })
       }
     }
   },
 })
 
-/** Tells whether a rule would be a warning if the role had it. */
-function createDangers({ object, context, model }: RbacContext): (rule: PolicyRule) => boolean {
+/** Returns a predicate that checks whether a rule would be a dangerous grant with this role's bindings. */
+function createDangerTest({ object, context, model }: RbacContext): (rule: PolicyRule) => boolean {
   const index = getDeployedRbacIndex(object, context)
   const grantOf = createWorstGrantFinder(index)(
     isRoleModel(model) ? findGrantingBindings(toLocatedObject(object, model), index) : [],

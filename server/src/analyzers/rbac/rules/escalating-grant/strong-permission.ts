@@ -43,9 +43,10 @@ export default defineCheck<RbacContext>()({
   },
 })
 
+/** Reports the role's most dangerous escalation, together with the binding or the aggregation label that grants it. */
 function checkRole({ object, context }: RbacContext, model: AnyRole, report: Report): void {
   if (isReportedAtBindings(model)) return
-  // A role that does not read the other files is not checked again when they change.
+  // The index is lazy: a check that never reads other files is not rerun when they change.
   const index = once(() => getDeployedRbacIndex(object, context))
   const role = toLocatedObject(object, model)
   const namespace = object.kind === 'Role' ? role.namespace : ''
@@ -54,10 +55,10 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
     canGrantEscalation(namespace, permission.escalation),
   )
   if (permissions.length === 0) return
-  const requestTarget = findAggregationTarget(model)
-  const added = requestTarget && permissions.find(permission => exceeds(permission, requestTarget))
+  const defaultRoleName = findAggregationTarget(model)
+  const added = defaultRoleName && permissions.find(permission => exceeds(permission, defaultRoleName))
   if (added) {
-    report('aggregated', atResource(added), { ...describeEscalation(added), target: requestTarget })
+    report('aggregated', atResource(added), { ...describeEscalation(added), target: defaultRoleName })
     return
   }
   const grantOf = createWorstGrantFinder(index())(findGrantingBindings(role, index()))
@@ -65,7 +66,7 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
   const worstPermission =
     granted.find(({ grant }) => isDangerousGrant(grant)) ?? granted.find(({ grant }) => grant) ?? granted[0]
   if (!worstPermission || worstPermission.grant === 'reported') return
-  // If a template chooses the kind of the binding, the model only has the weaker one.
+  // If the binding's kind is templated, the model has assumed the weaker kind, so the message omits the binding.
   const grant =
     isDangerousGrant(worstPermission.grant) || worstPermission.grant?.binding.object.kind !== PLACEHOLDER
       ? worstPermission.grant
@@ -79,13 +80,16 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
   report(grant ? 'role' : 'unbound', atResource(worstPermission), data, { severity, ...(related && { related }) })
 }
 
-/** Default and aggregated roles have no rule in the files that could be changed, so the binding has the problem. */
+/**
+ * Reports an escalation at the binding, for default and aggregated roles, which have no rule in the files that could be
+ * changed.
+ */
 function checkBinding({ object, context }: RbacContext, model: AnyBinding, report: Report): void {
   const index = getDeployedRbacIndex(object, context)
   const binding = toLocatedObject(object, model)
   const { role, rules } = index.roleOf(binding)
   if (role && !isReportedAtBindings(role.model)) return
-  // What the files add to a default role is reported where they add it.
+  // Rules that are aggregated into a default role are reported at their source role.
   const permissions = role
     ? listBindingEscalations(binding, index)
     : escalatingInDefault(rules).filter(permission => canGrantEscalation(binding.namespace, permission.escalation))
@@ -106,9 +110,12 @@ const escalatingInDefault = memoizeByObject((rules: readonly EffectiveRule[]) =>
 const isReportedAtBindings = (role: AnyRole): boolean =>
   role.kind === 'ClusterRole' && (role.aggregationRule !== undefined || role.metadata.name === 'cluster-admin')
 
-/** "edit" and "admin" are meant for RoleBindings, which grant nothing that is cluster-scoped. */
-const exceeds = ({ escalation }: Escalating, requestTarget: string): boolean =>
-  requestTarget === 'view' || !(hasEscalationTrait(escalation, 'edit') || hasEscalationTrait(escalation, 'cluster'))
+/**
+ * Checks whether an aggregated escalation makes a default role stronger than intended. Cluster-scoped escalations do
+ * not count for "edit" and "admin", which are meant for RoleBindings.
+ */
+const exceeds = ({ escalation }: Escalating, defaultRoleName: string): boolean =>
+  defaultRoleName === 'view' || !(hasEscalationTrait(escalation, 'edit') || hasEscalationTrait(escalation, 'cluster'))
 
 const atResource = ({ rule, resource }: Escalating) =>
   atValue(ruleItemPath(rule, 'resources', rule.resources.indexOf(resource)))

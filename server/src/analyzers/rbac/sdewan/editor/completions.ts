@@ -17,7 +17,10 @@ interface AnnotationContext {
   buckets: readonly string[]
 }
 
-/** Each resource that the role can write needs a key. A real bucket would grant something that no one chose. */
+/**
+ * Builds the initial JSON of the annotation, with a key for each resource that the role can write. The bucket is a
+ * dummy, so that the snippet grants nothing by accident.
+ */
 export function buildAnnotationSnippet(role: AnyRole, names: BucketNames): string {
   const writableResources = [...guardedResourcesOfRole(role, names, grantsWrites)].filter(resource =>
     names.resources.includes(resource),
@@ -40,7 +43,7 @@ export function completeBucketAnnotation(
   if (!spot || spot.span.start > at) return []
   const token = tokenAt(text, spot.span, at + mark.length)
   const { path, part } = spot
-  // The bracket or brace would have to be before the quote.
+  // The string lacks its enclosing bracket or brace, which would have to be inserted before the opening quote.
   const isUnenclosed = token.quote === '' && part === 'value' && path.length < 2
   if (token.lacksComma || isUnenclosed || path.length > 2 || typeof path[1] === 'string') return []
   const entries = readBucketEntries(deref(root))
@@ -55,9 +58,9 @@ interface WordAtCursor {
   span: Span
   /** The opening quote, if it is missing. */
   quote: string
-  /** Whether it is followed by something that belongs to a key. */
+  /** Whether a colon follows. */
   hasColon: boolean
-  /** No suggestion would be valid JSON. */
+  /** Whether a comma is missing before or after the word, so that no suggestion would be valid JSON. */
   lacksComma: boolean
 }
 
@@ -75,18 +78,21 @@ function tokenAt(text: string, { start, end }: Span, cursor: number): WordAtCurs
   }
 }
 
-/** The resources of the role's rules first, without existing keys. */
+/**
+ * Suggests the guarded resources that are not keys yet, starting with the resources in the role's rules. `isWhole` adds
+ * the enclosing braces.
+ */
 function keys(
   entries: readonly BucketEntry[],
   token: WordAtCursor,
   { names, role }: AnnotationContext,
   isWhole: boolean,
 ): StringCompletion[] {
-  const there = new Set(entries.map(({ key }) => key))
+  const existing = new Set(entries.map(({ key }) => key))
   const roleResources = guardedResourcesOfRole(role, names, () => true)
   const rank = (resource: string): number => (roleResources.has(resource) ? 0 : 1)
   return [...names.resources]
-    .filter(resource => !there.has(resource))
+    .filter(resource => !existing.has(resource))
     .sort((a, b) => rank(a) - rank(b))
     .map(resource => ({
       label: resource,
@@ -109,7 +115,7 @@ function keyTexts(
   return { newText: body(''), snippet: body('$1') }
 }
 
-/** The buckets of other objects and roles, without those already in the list. */
+/** Suggests the known buckets that are not in the list yet. */
 function values(
   entries: readonly BucketEntry[],
   { span, quote }: WordAtCursor,
@@ -117,10 +123,10 @@ function values(
   mark: string,
   { buckets, names }: AnnotationContext,
 ): StringCompletion[] {
-  const there = new Set(entries.find(({ key }) => key === path[0])?.values.map(({ pattern }) => pattern))
+  const existing = new Set(entries.find(({ key }) => key === path[0])?.values.map(({ pattern }) => pattern))
   const listedPatterns = entries.flatMap(({ values }) => values.flatMap(({ pattern }) => pattern ?? []))
   return [...new Set([...buckets, ...listedPatterns.filter(bucket => findBucketValueFault(bucket) === undefined), '*'])]
-    .filter(bucket => !there.has(bucket) && !bucket.includes(mark))
+    .filter(bucket => !existing.has(bucket) && !bucket.includes(mark))
     .map(bucket => ({
       label: bucket,
       detail: bucket === '*' ? 'every bucket' : names.label,

@@ -7,12 +7,12 @@ import { suggestBucketKeys } from '../keys.ts'
 import { matchesBucketPattern } from '../pattern.ts'
 import type { BindingResult, EvaluatedBinding, EvaluatedEntry, GuardedWrite } from './results.ts'
 
-/** Reads the annotation that the webhook finds through a binding, only once for many requests. */
+/** Returns a role's permission annotation, cached across requests. */
 export type ReadAnnotation = (role: NonNullable<EvaluatedBinding['role']>) => Annotation | undefined
 
 /**
- * Judges a binding like bucket_permission_webhook.go: for a RoleBinding it reads the Role with that name in its namespace,
- * whatever roleRef.kind is. undefined if no subject is the user or one of the user's groups.
+ * Evaluates a binding as bucket_permission_webhook.go does. For a RoleBinding, it reads the Role with that name in its
+ * namespace, whatever roleRef.kind is. Returns undefined if no subject is the user or one of the user's groups.
  */
 export function evaluateBucketBinding(
   binding: IndexedBinding,
@@ -23,10 +23,10 @@ export function evaluateBucketBinding(
   const { subjects, roleRef } = binding.model
   const named = subjects.some(subject => indexedName(subject) === write.user)
   const grouped = subjects.some(({ kind, name }) => kind === 'Group' && write.groups.includes(name))
-  const isLeft = subjects.some(
+  const matchesWithDefaultNamespace = subjects.some(
     subject => subject.kind === 'ServiceAccount' && userOfAccountSubject(subject, binding.model) === write.user,
   )
-  if (!named && !grouped && !isLeft) return undefined
+  if (!named && !grouped && !matchesWithDefaultNamespace) return undefined
   const { namespace } = binding
   const role = index.role(namespace, roleRef.name)
   const roleTitle = rbacObjectTitle(namespace === '' ? 'ClusterRole' : 'Role', namespace, roleRef.name)
@@ -34,7 +34,7 @@ export function evaluateBucketBinding(
   const entries = annotation?.grants ? annotation.entries.map(entry => evaluateBucketEntry(entry, write)) : []
   const evaluation: Omit<EvaluatedBinding, 'result'> = { binding, roleTitle, role, annotation, entries }
   const result = bindingOutcome(evaluation, write, index, read)
-  return { ...evaluation, result: named ? result : isLeft ? 'no namespace' : 'group' }
+  return { ...evaluation, result: named ? result : matchesWithDefaultNamespace ? 'no namespace' : 'group' }
 }
 
 /** The index key in main.go: it includes the subject's kind only for service accounts. */

@@ -21,8 +21,9 @@ export interface BucketEvaluator {
 }
 
 /**
- * Returns the label-permission webhook's decision for requests that RBAC allows or denies. `guarded` are objects of its
- * group, which provide the labels of the requested object.
+ * Creates the evaluator that simulates the SD-EWAN label-permission webhook. After RBAC, the webhook allows a write
+ * only if an annotation on one of the user's roles lists the object's label value, its "bucket". `guarded` are the
+ * objects of the webhook's API group, in which labels are looked up.
  */
 export function createBucketEvaluator(
   index: RbacIndex,
@@ -57,7 +58,12 @@ export function createBucketEvaluator(
       const bindings = index.bindings.flatMap(binding => evaluateBucketBinding(binding, write, index, read) ?? [])
       const forAll = !labels && bindings.find(evaluation => allowedBucketPatterns(evaluation).includes('*'))
       if (forAll)
-        return plain(forAll.roleTitle, 'allow', true, `${forAll.roleTitle} allows every bucket of ${resource}`)
+        return buildSimpleResult(
+          forAll.roleTitle,
+          'allow',
+          true,
+          `${forAll.roleTitle} allows every bucket of ${resource}`,
+        )
       if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
       return withFormer(evaluateWrite(write, bindings), bucket, before)
     },
@@ -76,7 +82,10 @@ function formerBucket(given: ApiRequest, labelsOf: LabelsOf, { label }: BucketNa
   return labels?.[label]
 }
 
-/** Anyone who can write the new label can take over the object from its former bucket. */
+/**
+ * Adds a note if an allowed update changes the bucket. Only the new label is checked, so a user can take over an object
+ * from another bucket.
+ */
 function withFormer(evaluated: BucketResult, bucket: string, before: string | undefined): BucketResult {
   if (!evaluated.outcome.allowed || !before || before === bucket) return evaluated
   const note = `; it was in bucket ${before} before, but for an update only the new label is checked`
@@ -94,12 +103,14 @@ const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delet
 /** Decisions that do not depend on the object: steps 1 to 4 of the handler, and whether it is called at all. */
 function beforeLabels(request: RequestAttributes, rbac: boolean, names: BucketNames): BucketResult | undefined {
   const isGuarded = request.apiGroup === names.group
-  if (!rbac) return plain('rbac', 'not-reached', false, 'not called, because RBAC denies the request', isGuarded)
-  const quiet = notCalled(request, names)
-  if (quiet !== undefined) return plain('not-called', 'not-called', true, quiet, isGuarded)
+  if (!rbac)
+    return buildSimpleResult('rbac', 'not-reached', false, 'not called, because RBAC denies the request', isGuarded)
+  const notCalledReason = notCalled(request, names)
+  if (notCalledReason !== undefined)
+    return buildSimpleResult('not-called', 'not-called', true, notCalledReason, isGuarded)
   const { groups } = request
   if (groups.includes('system:masters') && groups.includes('system:authenticated')) {
-    return plain(
+    return buildSimpleResult(
       'cluster-admin',
       'allow',
       true,
@@ -109,7 +120,7 @@ function beforeLabels(request: RequestAttributes, rbac: boolean, names: BucketNa
   if (request.verb !== 'deletecollection') return undefined
   const reason =
     'the admission review of each object has no name, so the webhook cannot fetch the object and returns an error'
-  return plain('webhook-error', 'error', false, reason)
+  return buildSimpleResult('webhook-error', 'error', false, reason)
 }
 
 /** Why the webhook is not called; undefined if it is called. */
@@ -123,7 +134,8 @@ function notCalled(
   return names.resources.includes(resource) ? undefined : `the webhook is not called for ${resource}`
 }
 
-function plain(
+/** Builds a result that does not depend on a binding, with one trace step if `isShown`. */
+function buildSimpleResult(
   by: string,
   webhook: BucketResult['outcome']['webhook'],
   allowed: boolean,
@@ -144,7 +156,7 @@ function unlabelled({ label }: BucketNames, isKnown: boolean): BucketResult {
   const reason = isKnown
     ? `the object has no label ${label}, so RBAC alone decides who can write it`
     : `the object's labels are unknown; without ${label}, RBAC alone decides who can write it`
-  const evaluated = plain('unlabelled', 'allow', true, reason)
+  const evaluated = buildSimpleResult('unlabelled', 'allow', true, reason)
   return isKnown ? evaluated : { ...evaluated, steps: [buildWebhookStep('depends', reason)], depends: true }
 }
 

@@ -11,7 +11,10 @@ export type BucketOutcome = NonNullable<RbacOutcome['bucketPermission']>
 export interface BucketResult {
   outcome: BucketOutcome
   steps: StepDraft[]
-  /** Whether the object's labels are unknown. It is then judged like an object without labels. */
+  /**
+   * Whether the result is uncertain, because the object's labels are unknown or an annotation is templated. An object
+   * with unknown labels is evaluated as unlabeled.
+   */
   depends: boolean
   /** The write, if no annotation allows it. */
   denied?: GuardedWrite

@@ -16,7 +16,7 @@ export const buildWebhookStep = (result: StepDraft['result'], reason: string): S
   at: TOP,
 })
 
-/** The bindings up to the one that allows the write; later ones are not checked. */
+/** Builds the webhook's trace for an allowed write. Bindings after `decidingIndex` are shown as not checked. */
 export function buildAllowedWriteSteps(
   bindings: readonly EvaluatedBinding[],
   decidingIndex: number,
@@ -38,12 +38,13 @@ export function buildAllowedWriteSteps(
     {
       ...buildWebhookStep('match', reason),
       role: 'group',
-      ...standing(bindings[decidingIndex]),
+      ...locateRoleRef(bindings[decidingIndex]),
       steps: [...asked, ...rest],
     },
   ]
 }
 
+/** Builds the webhook's trace for a write that no binding is known to allow. */
 export function buildWebhookBindingSteps(
   bindings: readonly EvaluatedBinding[],
   reason: string,
@@ -54,13 +55,13 @@ export function buildWebhookBindingSteps(
     {
       ...buildWebhookStep(result, reason),
       role: 'group',
-      ...standing(bindings[0]),
+      ...locateRoleRef(bindings[0]),
       steps: bindings.map(evaluatedBindingStep),
     },
   ]
 }
 
-const standing = (evaluated: EvaluatedBinding | undefined): Pick<StepDraft, 'object' | 'at'> =>
+const locateRoleRef = (evaluated: EvaluatedBinding | undefined): Pick<StepDraft, 'object' | 'at'> =>
   evaluated
     ? { object: evaluated.binding.object, at: atKey([...evaluated.binding.model.path, 'roleRef']) }
     : { at: TOP }

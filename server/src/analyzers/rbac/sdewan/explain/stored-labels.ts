@@ -6,8 +6,8 @@ import { type BucketNames, suggestPlural } from '../names.ts'
 export type LabelsOf = (request: RequestAttributes) => Record<string, string> | undefined
 
 /**
- * The labels of the requested object, if it is in the files: by name, or the only object of its resource if
- * the request has no name (the name of a new object is in the body).
+ * Returns a function that looks up the requested object's labels in the files. A create request has no name in its URL,
+ * so a nameless request falls back to the only object of its resource in the namespace.
  */
 export function createLabelLookup(objects: readonly KubernetesObject[], names: BucketNames): LabelsOf {
   const byName = new Map<string, Record<string, string>>()

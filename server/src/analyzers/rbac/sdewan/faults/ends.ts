@@ -8,7 +8,9 @@ import {
   reportUnreadable,
 } from './scanner.ts'
 
-/** Closes what is still open at the end. */
+/**
+ * Reports the faults at the end of the input, such as unclosed brackets. Always returns false, which stops the scan.
+ */
 export function finishJsonScan(s: JsonScanner): boolean {
   if (s.text.trim() === '') reportJsonFault(s, 'nothing', 0, s.text.length)
   else if (s.expected === 'colon' || (s.expected === 'value' && isInJsonObject(s)))

@@ -6,16 +6,16 @@ import type { Fault, FaultGroup } from './fault.ts'
 import { scanJsonFaults } from './scan.ts'
 
 /**
- * The faults of a string that encoding/json rejects at `problem`: one group for each type of fault, with the edits that
- * fix all of them. If not every fault was recognized, only the first is returned, without edits. If one type
- * cannot be fixed without the others, only the first is returned, with all edits.
+ * Diagnoses a string that encoding/json rejects at `problem`. Returns one group per fault type, with the edits that fix
+ * its occurrences. If some fault is not recognized, it returns only the first fault, without edits. If the types cannot
+ * be fixed independently, it returns only the first fault, with all edits.
  */
 export function findJsonFaults(text: string, problem: SyntaxProblem): FaultGroup[] {
   const faults = scanJsonFaults(text)
   const [first] = faults
   if (first && repairs(text, faults)) {
     const groups = grouped(faults)
-    const standAlone = groups.length === 1 || groups.every(({ edits }) => isMendable(applySpanEdits(text, edits)))
+    const standAlone = groups.length === 1 || groups.every(({ edits }) => isFixable(applySpanEdits(text, edits)))
     return standAlone ? groups : [{ ...first, edits: faults.flatMap(({ edits }) => edits), count: 1 }]
   }
   const firstFault: Fault = first ?? {
@@ -28,7 +28,7 @@ export function findJsonFaults(text: string, problem: SyntaxProblem): FaultGroup
 }
 
 /** Whether it is valid JSON, or all its faults are recognized. */
-const isMendable = (text: string): boolean =>
+const isFixable = (text: string): boolean =>
   parseDocument(text, { format: 'json' }).problems.length === 0 || repairs(text, scanJsonFaults(text))
 
 function repairs(text: string, faults: readonly Fault[]): boolean {

@@ -124,7 +124,7 @@ const isKey = (s: JsonScanner, word: string): boolean =>
 /** Values that JSON allows without quotes. */
 const LITERAL = /^(?:true|false|null|-?(?:0|[1-9]\d{0,30})(?:\.\d{1,30})?)$/
 
-/** The word of an unquoted key or value; true and null as other languages write them are not words. */
+/** Returns the unquoted key or value at the scanner's position, without consuming it. */
 function wordAt({ text, pos }: JsonScanner): string {
   const word = /(?:[^\s,:;=[\]{}"'`\\“”„«»‘’()<>/#]|\/(?![/*]))+/y
   word.lastIndex = pos

@@ -25,7 +25,7 @@ export function readJsonString(s: JsonScanner): boolean {
   }
   if (text[s.pos] === '\\') reportExtraText(s, 'backslash', s.pos, ++s.pos)
   const close = text.charAt(s.pos++)
-  sayQuotes(s, escaped ? start + 1 : start, open, close, inside)
+  reportWrongQuotes(s, escaped ? start + 1 : start, open, close, inside)
   return true
 }
 
@@ -64,7 +64,13 @@ function readEscape(s: JsonScanner): void {
   else reportExtraText(s, 'backslash', s.pos, ++s.pos)
 }
 
-function sayQuotes(s: JsonScanner, start: number, open: string, close: string, inside: readonly SpanEdit[]): void {
+function reportWrongQuotes(
+  s: JsonScanner,
+  start: number,
+  open: string,
+  close: string,
+  inside: readonly SpanEdit[],
+): void {
   if (open === '"' && close === '"') return
   const type = open === "'" || open === '`' ? 'single quotes' : 'typographic quotes'
   const ends = [deletion(start, start + 1), deletion(s.pos - 1, s.pos)].map(edit => ({ ...edit, newText: '"' }))

@@ -26,7 +26,10 @@ export function recoverMissingBraces(s: JsonScanner): boolean {
   return true
 }
 
-/** Reads what follows the outermost value. */
+/**
+ * Reads text after the root value. A second object gets a fix that merges it into the first; any other text stops the
+ * scan.
+ */
 export function readTrailingText(s: JsonScanner, character: string): boolean {
   const closed = s.rootEnd - 1
   if (character !== '{' || s.text[closed] !== '}') return reportUnreadable(s, s.pos, s.text.length)

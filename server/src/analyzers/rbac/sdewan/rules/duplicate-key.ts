@@ -24,10 +24,10 @@ export default defineRule<RbacContext>()({
   check(_, { report, memo }) {
     const annotation = bucketAnnotationOfRole(memo(createBucketContext))
     if (annotation?.state !== 'read' && annotation?.state !== 'misshapen') return
-    const told = new Set<string>()
-    for (const entry of annotation.entries.filter(({ lost, key }) => lost && !told.has(key))) {
-      if (told.has(entry.key)) continue
-      told.add(entry.key)
+    const reportedKeys = new Set<string>()
+    for (const entry of annotation.entries.filter(({ lost, key }) => lost && !reportedKeys.has(key))) {
+      if (reportedKeys.has(entry.key)) continue
+      reportedKeys.add(entry.key)
       const same = annotation.entries.filter(({ key }) => key === entry.key)
       const last = same.at(-1) ?? entry
       const related = [{ at: atEntryKey(annotation, last), message: 'This one counts.' }]

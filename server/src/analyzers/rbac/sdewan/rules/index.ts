@@ -10,7 +10,7 @@ import rulesDisagree from './rules-disagree.ts'
 import unguarded from './unguarded.ts'
 import valueNeverMatches from './value-never-matches.ts'
 
-/** Advice about label permissions, in alphabetical order of the files. */
+/** The lint rules for label permissions, in alphabetical order. */
 export const sdewanRules: readonly Rule<RbacContext>[] = [
   annotationWrongPlace,
   bindingIgnored,

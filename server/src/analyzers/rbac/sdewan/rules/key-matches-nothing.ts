@@ -43,7 +43,10 @@ export default defineRule<RbacContext>()({
   },
 })
 
-/** Writes the intended keys that do not exist yet, each with the values of the entry. */
+/**
+ * Returns the fix that replaces a wrong key with the suggested keys, each with the entry's values. If they all exist
+ * already, the fix removes the entry.
+ */
 function keyFixes(
   bucket: BucketContext,
   annotation: Annotation,

@@ -33,18 +33,21 @@ const resourceWithoutKey = defineCheck<RbacContext>()({
     const annotation = bucketAnnotationOfRole(bucket)
     const { role, names } = bucket
     if (annotation?.state !== 'read' || annotation.entries.length === 0 || !role || role.incomplete) return
-    const told = new Set([...bucket.entries.flatMap(({ matched }) => matched), ...suggestedKeys(bucket)])
+    const handledResources = new Set([...bucket.entries.flatMap(({ matched }) => matched), ...suggestedKeys(bucket)])
     const rules = role.rules.filter(rule => ruleHasGuardedGroup(rule, names) && grantsWrites(rule))
     for (const { rule, index, resource } of findGuardedResourceUses(rules, names)) {
-      if (told.has(resource) || !names.resources.includes(resource)) continue
-      told.add(resource)
+      if (handledResources.has(resource) || !names.resources.includes(resource)) continue
+      handledResources.add(resource)
       const fixes = addEntryFix(bucket, annotation, resource)
       report('found', atValue(ruleItemPath(rule, 'resources', index)), { resource }, { fixes })
     }
   },
 })
 
-/** Adds the key with the values that all others have; nothing if these differ or contain "*", which was not meant for this key. */
+/**
+ * Returns the fix that adds a key for the resource, with the values that all other keys share. There is no fix if their
+ * values differ or contain a wildcard, which may not be meant for this resource.
+ */
 function addEntryFix({ entries }: BucketContext, annotation: Annotation, resource: string): FixPlan[] {
   const [first, ...others] = entries.map(({ entry }) => entry)
   if (!first?.list || first.values.some(({ pattern }) => pattern === undefined || /[*?]/.test(pattern))) return []
@@ -54,7 +57,10 @@ function addEntryFix({ entries }: BucketContext, annotation: Annotation, resourc
   return [{ title: `Add ${resource} to the annotation`, changes: editAnnotationJson(annotation, edits) }]
 }
 
-/** The resources intended by keys that match nothing: only these keys are reported. */
+/**
+ * Returns the resources that misspelled or empty keys are meant for. Other rules report these keys, so the resources
+ * are not reported again.
+ */
 function suggestedKeys({ entries, names }: BucketContext): string[] {
   const keys = entries.flatMap(({ entry }) => suggestBucketKeys(entry.key, names))
   const empty = entries.filter(({ entry }) => entry.values.length === 0).map(({ entry }) => entry.key)

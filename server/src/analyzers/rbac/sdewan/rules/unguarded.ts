@@ -47,8 +47,9 @@ const unlabeledObject = defineCheck<RbacContext>()({
     if (model.kind !== 'GuardedObject' || model.incomplete || !clusterContext || !clusterContext.isUsed) return
     const resource = suggestPlural(model.of, names)
     const { labels, annotations } = model.metadata
-    const isTold = annotations.has(names.label) || annotations.has(names.annotation)
-    if (resource === undefined || !names.resources.includes(resource) || labels.get(names.label) || isTold) return
+    const isReportedElsewhere = annotations.has(names.label) || annotations.has(names.annotation)
+    if (resource === undefined || !names.resources.includes(resource) || labels.get(names.label) || isReportedElsewhere)
+      return
     const label = names.label
     const near = nearLabel(context.object, label)
     if (near) {
