@@ -12,7 +12,7 @@ interface VersionItem extends QuickPickItem {
 /** Asks for a version and writes it to the folder's settings, or to the user settings if no folder is open. */
 export async function changeKubernetesVersion(policy: Policy | undefined): Promise<void> {
   const picked = await window.showQuickPick(items(policy?.info.kubernetesVersion), {
-    title: l10n.t('Select the target Kubernetes version'),
+    title: l10n.t('Select the Kubernetes version'),
   })
   if (!picked) return
   const version = picked.asks ? await askForRange() : picked.version
@@ -39,7 +39,7 @@ function items(current: string | undefined): VersionItem[] {
 
 const askForRange = (): Thenable<string | undefined> =>
   askForText({
-    title: l10n.t('Enter the target Kubernetes versions'),
+    title: l10n.t('Enter the Kubernetes versions'),
     value: `${formatMinor(NEWEST - 3)}-${formatMinor(NEWEST)}`,
     validateInput: text =>
       parseVersionRange(text)

@@ -10,5 +10,7 @@ export function formatLanguageStatus({ objects, kubernetesVersion, newerVersion 
 
 const counted = (title: string, count: number): string => (count > 1 ? `${title} (${count})` : title)
 
-export const formatProblemCount = (count: number): string =>
-  count === 0 ? 'no problems' : count === 1 ? '1 problem' : `${count} problems`
+export function formatProblemCount(count: number): string {
+  if (count === 0) return 'no problems'
+  return count === 1 ? '1 problem' : `${count} problems`
+}

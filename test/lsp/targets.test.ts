@@ -67,7 +67,7 @@ test('Values files are offered from the chart and around it, and any other can b
 })
 
 for (const where of ['node', 'browser'] as const)
-  test(`${where}: a saved choice is a target of the configuration`, async () => {
+  test(`${where}: a saved selection is a target of the configuration`, async () => {
     const { ask, uriOf, save, current, select, explain } = await openChart(OVERLAYS, where)
     const selection = { name: 'live', helm: uriOf('shop'), values: [uriOf('envs/prod.yaml')], release: 'blog' }
     assert.equal((await current(POLICY)).configuration, uriOf('.whichrule.yaml'))
@@ -92,7 +92,7 @@ const SAVED: [before: string, after: string | undefined][] = [
   ['presets: [\n', undefined],
 ]
 for (const [text, after] of SAVED)
-  test(`Saving a choice in ${JSON.stringify(text)}`, async () => {
+  test(`Saving a selection in ${JSON.stringify(text)}`, async () => {
     const { ask, uriOf } = await openChart()
     const selection = { name: 'a', kustomize: uriOf('dev') }
     assert.equal((await ask<{ text: string } | null>('whichrule/saveTarget', RBAC, { selection, text }))?.text, after)

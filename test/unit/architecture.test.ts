@@ -74,7 +74,7 @@ test('the engine is synchronous, and reads no clock, random number or environmen
 
 /** The fields and variables that hold Whichrule's own wording. A longer name such as `roleTitle` also counts. */
 const WORDING_NOUNS =
-  'message reason title remark note assumption label verdict advice brief danger sentence phrase headline summary caveat gap markdown'.split(
+  'message reason title note assumption label verdict advice brief danger sentence phrase headline summary caveat gap markdown'.split(
     ' ',
   )
 
@@ -134,7 +134,7 @@ test.each([
   "step.brief?.startsWith('no ')",
   'given.title.slice(12)',
   "roleTitle\n  .split('/')",
-  "remarks[0].endsWith('.')",
+  "notes[0].endsWith('.')",
   "label.toLowerCase().replace('rule', '')",
   'assumptions.flatMap(assumption => assumption.match(SET_VALUE))',
   '/^Allowed/.test(answer.verdict)',
@@ -149,7 +149,7 @@ test.each([
 
 test.each([
   "verdict === 'no-match'",
-  'remarks.slice(0, 1)',
+  'notes.slice(0, 1)',
   "assumptions.includes('no-mesh')",
   "name.startsWith('system:')",
   '// title.slice(12)',

@@ -79,7 +79,7 @@ test('Folders import only what they may know', () => {
         .filter(
           name => !(KNOW_ANALYZERS.some(path => file.startsWith(path)) && folderOf(name).startsWith('analyzers/')),
         )
-        // The choice of targets has to know what each kind reads.
+        // Target selection has to know what each kind reads.
         .filter(name => !(['workspace', 'features'].includes(from) && name.endsWith('/reads.ts')))
         .map(name => `${file} imports ${name}`)
     )

@@ -72,8 +72,10 @@ const isInstalled = (): boolean => extensions.getExtension(OTHER) !== undefined
 const sharesWithOther = (uri: Uri): boolean =>
   isInstalled() && workspace.getConfiguration('whichrule', uri).get('otherYamlServer') === 'auto'
 
-const codeOf = ({ code }: Diagnostic): string | undefined =>
-  typeof code === 'object' ? String(code.value) : code === undefined ? undefined : String(code)
+function codeOf({ code }: Diagnostic): string | undefined {
+  if (code === undefined) return undefined
+  return String(typeof code === 'object' ? code.value : code)
+}
 
 const read = (diagnostic: Diagnostic): DiagnosticKey => ({
   code: codeOf(diagnostic),

@@ -95,7 +95,8 @@ function briefOf({ brief, label, reason, result }: TraceStep, { kind }: Explanat
 function toneOf({ role, result, near, denies }: TraceStep, { word }: Explanation): Tone {
   if (denies) return 'denied'
   const verdict = RESULT_OF_WORD[word]
-  if (result === 'match') return verdict === 'match' ? 'match' : word === 'Not logged' ? 'denied' : 'other'
+  if (result === 'match' && verdict === 'match') return 'match'
+  if (result === 'match') return word === 'Not logged' ? 'denied' : 'other'
   const isDenied = result === 'no-match' && verdict === 'no-match' && word !== 'Not logged'
   if (isDenied && (near || role === 'policy' || word === 'Not mounted')) return 'denied'
   return near || result === 'depends' ? 'near' : 'other'
@@ -126,15 +127,27 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
  */
 export function findDecidingSteps(explanation: Explanation): TraceStep[] {
   const steps = findMarkedSteps(explanation)
-  if (explanation.word !== 'Denied') return [isMatchingRule, isNear, isMatch].flatMap(isFirst => steps.filter(isFirst))
+  if (explanation.word === 'Denied') return rankDenyingSteps(steps)
+  return [...steps.filter(isMatchingRule), ...steps.filter(isNear), ...steps.filter(isMatch)]
+}
+
+/** Orders the steps of a denied request by relevance. A step is listed once for each category that it is in. */
+function rankDenyingSteps(steps: readonly TraceStep[]): TraceStep[] {
   // If a binding only fails because of its role, the role is what has to change.
-  const innermost = steps.filter(step => !step.steps?.some(inner => isMiss(inner) && steps.includes(inner)))
+  const hasFailingChild = (step: TraceStep) => step.steps?.some(child => isMiss(child) && steps.includes(child))
+  const innermostSteps = steps.filter(step => !hasFailingChild(step))
   return [
-    ...[isDenial, isNamedRule].flatMap(isFirst => steps.filter(isFirst)),
-    ...steps.filter(step => step.decides && !step.steps?.some(inner => inner.decides)),
-    ...[isNear, isMiss, isMatch].flatMap(isFirst => innermost.filter(isFirst)),
+    ...steps.filter(isDenial),
+    ...steps.filter(isNamedRule),
+    ...steps.filter(isInnermostDecidingStep),
+    ...innermostSteps.filter(isNear),
+    ...innermostSteps.filter(isMiss),
+    ...innermostSteps.filter(isMatch),
   ]
 }
+
+const isInnermostDecidingStep = ({ decides, steps }: TraceStep): boolean =>
+  decides === true && !steps?.some(child => child.decides)
 
 /**
  * Checks for a real matching rule. This excludes a matching subject or a pod without policies, which have no conditions

@@ -36,8 +36,10 @@ export interface StepDraft {
 }
 
 /** The result of a step that compares something with the request. */
-export const truthToStepResult = (matches: Truth): StepDraft['result'] =>
-  hasConditions(matches) ? 'depends' : matches ? 'match' : 'no-match'
+export function truthToStepResult(matches: Truth): StepDraft['result'] {
+  if (hasConditions(matches)) return 'depends'
+  return matches ? 'match' : 'no-match'
+}
 
 /**
  * The explanation of a verdict. Sentences have no period, and start with a capital letter unless a name comes first.

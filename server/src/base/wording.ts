@@ -47,11 +47,12 @@ export function formatIndexRanges(indexes: readonly number[]): string {
     if (last?.to === index) last.to = index + 1
     else runs.push({ from: index + 1, to: index + 1 })
   }
-  return listAnd(
-    runs.flatMap(({ from, to }) =>
-      to - from > 1 ? [`${from} to ${to}`] : from === to ? [`${from}`] : [`${from}`, `${to}`],
-    ),
-  )
+  return listAnd(runs.flatMap(({ from, to }) => formatRun(from, to)))
+}
+
+function formatRun(from: number, to: number): string[] {
+  if (to - from > 1) return [`${from} to ${to}`]
+  return from === to ? [`${from}`] : [`${from}`, `${to}`]
 }
 
 /** "1 rule", "2 rules", "2 entries" */

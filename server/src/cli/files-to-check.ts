@@ -61,34 +61,107 @@ export async function readFilesToCheck(
   question: FilesQuestion = {},
   onMissing?: OnMissing,
 ): Promise<FilesToCheck> {
-  const { cwd, tree } = terminal
+  const { cwd } = terminal
   const targets = targetsFromOptions(values, cwd)
-  const typed = [...words, ...targets.flatMap(target => (target.outside ? [] : pathsOfTarget(target)))]
-  const userPaths = typed.map(path => resolve(cwd, path))
+  const context = createReadContext(words, targets, terminal, onMissing)
+  const { reader } = context
+  const externalTargets = targets.filter(target => values.external || target.context !== undefined)
+  const localTargets = targets.filter(target => !externalTargets.includes(target))
+  const targetFiles = localTargets.flatMap(target => readTargetUnlessMissing(target, context))
+  const inputs = await readInputs([...words, ...targetFiles.flatMap(({ manifests }) => manifests)], question, context)
+
+  const byConfig = groupByConfig(inputs, targetFiles, context)
+  for (const target of externalTargets) {
+    const config = configOfTarget(target, context)
+    const file = await readExternalTarget(target, resolveCheckOptions({ config }, given), reader, terminal, question)
+    byConfig.read.set(config, [file, ...(byConfig.read.get(config) ?? [])])
+  }
+
+  const usesOptionTargets = localTargets.length > 0 || Boolean(values.external)
+  const groups: FileGroup[] = []
+  for (const config of new Set([...byConfig.read.keys(), ...byConfig.targets.keys(), ...byConfig.skipped.keys()])) {
+    const group = await buildGroup(config, byConfig, usesOptionTargets, context)
+    groups.push({ ...group, input: inputOf(words, inputs.candidates, targets) })
+  }
+  noteNewerVersions(
+    groups.map(group => resolveKubernetesVersion(group, given)),
+    terminal,
+  )
+  const readUris = new Set(inputs.read.map(({ uri }) => uri))
+  return {
+    groups,
+    paths: words.map(word => resolve(cwd, word)),
+    reader,
+    ignored: inputs.ignored,
+    unread: inputs.wanted.filter(({ uri }) => !readUris.has(uri)),
+  }
+}
+
+/** The state that the steps of `readFilesToCheck` share. */
+interface ReadContext {
+  terminal: Terminal
+  reader: ChartReader
+  configOf: ReturnType<typeof createCliConfigFinder>
+  /** The unreadable files that were already reported, and that `reader` does not report again. */
+  reportedUris: Set<string>
+  onMissing: OnMissing | undefined
+}
+
+/** Sets up the file reader and the configuration lookup, which both may access the paths on the command line. */
+function createReadContext(
+  words: readonly string[],
+  targets: readonly NamedTarget[],
+  terminal: Terminal,
+  onMissing: OnMissing | undefined,
+): ReadContext {
+  const { cwd, tree } = terminal
+  const targetPaths = targets.flatMap(target => (target.outside ? [] : pathsOfTarget(target)))
+  const userPaths = [...words, ...targetPaths].map(path => resolve(cwd, path))
   const checkPath = createPathCheck(tree, { cwd, named: userPaths })
   const configOf = createCliConfigFinder(terminal, userPaths)
-  const configIn = (folder = '.') => configOf({ path: resolve(cwd, folder, 'file') })
-  const reported = new Set<string>()
+  const reportedUris = new Set<string>()
   const reader = createChartReader(tree, cwd, checkPath, (uri, error) => {
-    if (!reported.has(uri)) reportUnreadFile(uri, error, terminal)
-    reported.add(uri)
+    if (!reportedUris.has(uri)) reportUnreadFile(uri, error, terminal)
+    reportedUris.add(uri)
   })
-  const external = targets.filter(({ context }) => values.external || context !== undefined)
-  const named = targets
-    .filter(target => !external.includes(target))
-    .flatMap(target =>
-      unlessMissing(formatTargetOption(target), () => [readTargetFiles(target, reader, cwd, onMissing)], onMissing),
-    )
-  const listed = findInputFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
-  const isOfOtherTool = ({ uri, depth }: InputFile) =>
-    Boolean(depth) && !isManifestFileName(uri) && findOtherToolByFileName(uri) !== undefined
-  const inputFiles = listed.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
-  const isExcluded = createExcludeFilter(question.exclude ?? [], cwd)
+  return { terminal, reader, configOf, reportedUris, onMissing }
+}
+
+const readTargetUnlessMissing = (target: NamedTarget, { reader, terminal, onMissing }: ReadContext): TargetFiles[] =>
+  unlessMissing(formatTargetOption(target), () => [readTargetFiles(target, reader, terminal.cwd, onMissing)], onMissing)
+
+function configOfTarget(
+  { helm, kustomize }: Pick<NamedTarget, 'helm' | 'kustomize'>,
+  { configOf, terminal }: ReadContext,
+): ConfigFile | undefined {
+  return configOf({ path: resolve(terminal.cwd, helm ?? kustomize ?? '.', 'file') })
+}
+
+interface Inputs {
+  /** The files that can be manifests. Each is either ignored or wanted. */
+  candidates: InputFile[]
+  ignored: InputFile[]
+  wanted: InputFile[]
+  read: TextFile[]
+  /** Known but not checked: unreadable files, files of other tools, and Go files outside of the searched paths. */
+  skipped: SourceFile[]
+}
+
+/** Finds the files in `paths`, and reads the files that are not ignored. */
+async function readInputs(
+  paths: readonly string[],
+  question: FilesQuestion,
+  { terminal, configOf, reportedUris, onMissing }: ReadContext,
+): Promise<Inputs> {
+  const listed = findInputFiles(paths, terminal, onMissing)
+  const candidates = listed.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
+  const isExcluded = createExcludeFilter(question.exclude ?? [], terminal.cwd)
   const isIgnored = (file: InputFile) => isExcluded(file) || configOf(file)?.ignores(file)
-  const ignored = new Set(inputFiles.filter(isIgnored))
-  const wanted = inputFiles.filter(file => !ignored.has(file))
+  const ignored = new Set(candidates.filter(isIgnored))
+  const wanted = candidates.filter(file => !ignored.has(file))
   const { read, unread } = await readInputFiles(wanted, terminal)
-  for (const { uri } of unread) reported.add(uri)
+  for (const { uri } of unread) reportedUris.add(uri)
+
   const needsMarkers = question.needsMarkers === true && read.some(({ text }) => text.includes('Role'))
   const goFiles = needsMarkers ? listed.filter(isFoundGoFile) : []
   const readMarkers = (files: readonly InputFile[]) =>
@@ -99,51 +172,53 @@ export async function readFilesToCheck(
   read.push(...(await readMarkers(goFiles)))
   const markersAround = needsMarkers && goFiles.length === 0 ? await readMarkers(goFilesOfModule(terminal)) : []
 
-  // All files of a target are in one group, even if a base has a configuration of its own.
-  const namedBy = groupBy(named, ({ definition }) => configIn(definition.helm ?? definition.kustomize))
-  const owners = new Map(
-    [...namedBy].flatMap(([config, configTargets]) =>
-      configTargets.flatMap(target => target.manifests.map(uri => [resolve(cwd, uri), config])),
-    ),
-  )
-  const groupOf = ({ path = '' }: { path: string | undefined }) =>
-    owners.has(path) ? owners.get(path) : configOf({ path: path || undefined })
-  const [inputs, texts] = [groupBy(wanted, groupOf), groupBy(read, groupOf)]
-  const samples = listed.filter(isOfOtherTool).map(({ uri }) => savedFile(uri, '', 'none'))
-  const skipped = groupBy([...unread, ...samples, ...markersAround.map(file => fileOfText(file))], ({ uri }) =>
-    groupOf({ path: resolve(cwd, uri) }),
-  )
-  for (const target of external) {
-    const config = configIn(target.helm ?? target.kustomize)
-    const file = await readExternalTarget(target, resolveCheckOptions({ config }, given), reader, terminal, question)
-    texts.set(config, [file, ...(texts.get(config) ?? [])])
+  const otherToolFiles = listed.filter(isOfOtherTool).map(({ uri }) => savedFile(uri, '', 'none'))
+  const skipped = [...unread, ...otherToolFiles, ...markersAround.map(file => fileOfText(file))]
+  return { candidates, ignored: [...ignored], wanted, read, skipped }
+}
+
+const isOfOtherTool = ({ uri, depth }: InputFile): boolean =>
+  Boolean(depth) && !isManifestFileName(uri) && findOtherToolByFileName(uri) !== undefined
+
+interface InputsByConfig {
+  targets: Map<ConfigFile | undefined, TargetFiles[]>
+  wanted: Map<ConfigFile | undefined, InputFile[]>
+  read: Map<ConfigFile | undefined, TextFile[]>
+  skipped: Map<ConfigFile | undefined, SourceFile[]>
+}
+
+/** Groups by configuration. All files of a target are in one group, even if a base has a configuration of its own. */
+function groupByConfig(inputs: Inputs, targetFiles: readonly TargetFiles[], context: ReadContext): InputsByConfig {
+  const { cwd } = context.terminal
+  const targets = groupBy(targetFiles, ({ definition }) => configOfTarget(definition, context))
+  const targetConfigByPath = new Map<string, ConfigFile | undefined>()
+  for (const [config, configTargets] of targets) {
+    for (const uri of configTargets.flatMap(({ manifests }) => manifests))
+      targetConfigByPath.set(resolve(cwd, uri), config)
   }
-  const groups: FileGroup[] = []
-  for (const config of new Set([...texts.keys(), ...namedBy.keys(), ...skipped.keys()])) {
-    const files = texts.get(config) ?? []
-    const group =
-      targets.length > external.length || values.external
-        ? withOptionTargets({ config, files }, namedBy.get(config) ?? [])
-        : await withConfiguredTargets(
-            withEnclosingFiles({ config, files }, inputs.get(config) ?? [], reader, cwd),
-            reader,
-            terminal,
-            onMissing,
-          )
-    groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, inputFiles, targets) })
-  }
-  noteNewerVersions(
-    groups.map(group => resolveKubernetesVersion(group, given)),
-    terminal,
-  )
-  const uris = new Set(read.map(({ uri }) => uri))
+  const configOfFile = ({ path = '' }: { path: string | undefined }) =>
+    targetConfigByPath.has(path) ? targetConfigByPath.get(path) : context.configOf({ path: path || undefined })
   return {
-    groups,
-    paths: words.map(word => resolve(cwd, word)),
-    reader,
-    ignored: [...ignored],
-    unread: wanted.filter(({ uri }) => !uris.has(uri)),
+    targets,
+    wanted: groupBy(inputs.wanted, configOfFile),
+    read: groupBy(inputs.read, configOfFile),
+    skipped: groupBy(inputs.skipped, ({ uri }) => configOfFile({ path: resolve(cwd, uri) })),
   }
+}
+
+/** Builds the group of one configuration. Targets from options take precedence over configured and discovered targets. */
+async function buildGroup(
+  config: ConfigFile | undefined,
+  byConfig: InputsByConfig,
+  usesOptionTargets: boolean,
+  context: ReadContext,
+): Promise<FileGroup> {
+  const group = { config, files: byConfig.read.get(config) ?? [] }
+  const skipped = byConfig.skipped.get(config) ?? []
+  if (usesOptionTargets) return withUnread(withOptionTargets(group, byConfig.targets.get(config) ?? []), skipped)
+  const wanted = byConfig.wanted.get(config) ?? []
+  const searchedGroup = withEnclosingFiles(group, wanted, context.reader, context.terminal.cwd)
+  return withUnread(await withConfiguredTargets(searchedGroup, context), skipped)
 }
 
 function createExcludeFilter(patterns: readonly string[], cwd: string): (file: InputFile) => boolean {
@@ -209,41 +284,67 @@ function withEnclosingFiles(group: Files, inputs: readonly InputFile[], reader: 
  * Adds the targets from .whichrule.yaml that use any of the group's files, and loads their remaining files. If no
  * target does, automatic discovery stays in effect.
  */
-async function withConfiguredTargets(
-  searchedGroup: FileGroup,
-  reader: ChartReader,
-  terminal: Terminal,
-  onMissing?: OnMissing,
-): Promise<FileGroup> {
-  const { config, files } = searchedGroup
-  const { cwd } = terminal
-  const targets = listConfiguredTargets(config, cwd)
-  const unread = targets.flatMap(target => {
+async function withConfiguredTargets(searchedGroup: FileGroup, context: ReadContext): Promise<FileGroup> {
+  const { reader, terminal } = context
+  const targets = listConfiguredTargets(searchedGroup.config, terminal.cwd)
+  const unreadFolders = targets.flatMap(target => {
     const problem = target.outside?.get(folderOf(target))
     return problem ? reader.skip(folderOf(target), problem) : []
   })
-  const group = withUnread(searchedGroup, unread)
-  const paths = new Set(files.map(({ path }) => path))
-  const inside = targets.filter(target => !target.outside?.has(folderOf(target)))
-  const used = inside.flatMap(target => {
-    try {
-      if (target.context !== undefined) return []
-      const find = () => [readTargetFiles(target, reader, cwd, onMissing)]
-      return unlessMissing(formatTargetOption(target), find, onMissing).filter(({ manifests }) =>
-        [...manifests, ...(target.values ?? [])].some(uri => paths.has(resolve(cwd, uri))),
-      )
-    } catch (error) {
-      if (!(error instanceof CommandError)) throw error
-      terminal.fail(`${config?.uri}: target ${target.name}: ${error.configMessage}`)
-      return []
-    }
-  })
-  if (used.length === 0) return group
-  const known = new Set(files.map(({ uri }) => resolvePath(uri)))
-  const missing = used.flatMap(({ manifests }) => manifests.filter(uri => !known.has(resolvePath(uri))))
-  const { read: rest } = await readInputFiles(findInputFiles(missing, terminal), terminal)
-  const needed = [...rest.map(file => fileOfText(file)), ...used.flatMap(({ others }) => others), ...unread]
-  const around = findMissingFiles(files, [...group.around.filter(file => !group.unchecked.has(file)), ...needed])
-  const unchecked = around.filter(file => group.unchecked.has(file) || !group.around.includes(file))
-  return { ...group, around, unchecked: new Set(unchecked), definitions: used.map(({ definition }) => definition) }
+  const group = withUnread(searchedGroup, unreadFolders)
+  const usedTargets = readTargetsUsingGroup(targets, group, context)
+  if (usedTargets.length === 0) return group
+
+  const manifests = await readRemainingManifests(usedTargets, group.files, terminal)
+  const neededFiles = [...manifests, ...usedTargets.flatMap(({ others }) => others), ...unreadFolders]
+  return { ...replaceUncheckedFiles(group, neededFiles), definitions: usedTargets.map(({ definition }) => definition) }
+}
+
+/** Reads the local targets, and returns the targets that have a manifest or values file in the group. */
+function readTargetsUsingGroup(
+  targets: readonly NamedTarget[],
+  { config, files }: Files,
+  context: ReadContext,
+): TargetFiles[] {
+  const groupPaths = new Set(files.map(({ path }) => path))
+  const isInGroup = (uri: string) => groupPaths.has(resolve(context.terminal.cwd, uri))
+  const localTargets = targets.filter(target => !target.outside?.has(folderOf(target)) && target.context === undefined)
+  return localTargets.flatMap(target =>
+    readConfiguredTarget(target, config, context).filter(({ manifests }) =>
+      [...manifests, ...(target.values ?? [])].some(isInGroup),
+    ),
+  )
+}
+
+/** Reads a target's files. An invalid target is reported as an error of its configuration, and skipped. */
+function readConfiguredTarget(
+  target: NamedTarget,
+  config: ConfigFile | undefined,
+  context: ReadContext,
+): TargetFiles[] {
+  try {
+    return readTargetUnlessMissing(target, context)
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error
+    context.terminal.fail(`${config?.uri}: target ${target.name}: ${error.configMessage}`)
+    return []
+  }
+}
+
+async function readRemainingManifests(
+  targets: readonly TargetFiles[],
+  readFiles: readonly TextFile[],
+  terminal: Terminal,
+): Promise<SourceFile[]> {
+  const readPaths = new Set(readFiles.map(({ uri }) => resolvePath(uri)))
+  const remainingUris = targets.flatMap(({ manifests }) => manifests.filter(uri => !readPaths.has(resolvePath(uri))))
+  const { read } = await readInputFiles(findInputFiles(remainingUris, terminal), terminal)
+  return read.map(file => fileOfText(file))
+}
+
+/** Replaces the unchecked files around a group with `neededFiles`. The checked files stay. */
+function replaceUncheckedFiles(group: FileGroup, neededFiles: readonly SourceFile[]): FileGroup {
+  const checkedFiles = group.around.filter(file => !group.unchecked.has(file))
+  const around = findMissingFiles(group.files, [...checkedFiles, ...neededFiles])
+  return { ...group, around, unchecked: new Set(around.filter(file => !checkedFiles.includes(file))) }
 }

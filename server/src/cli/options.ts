@@ -19,7 +19,7 @@ export const NAMESPACE_OPTION = {
 export const VERSION_OPTION = {
   'kubernetes-version': {
     value: 'V',
-    description: `The target version, ${KNOWN_VERSIONS}. Default: the configured one, or ${formatMinor(NEWEST)}.`,
+    description: `The server version, ${KNOWN_VERSIONS}. Default: the configured one, or ${formatMinor(NEWEST)}.`,
   },
 } as const
 

@@ -21,7 +21,7 @@ export interface Setting<T> {
 
 export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> } = {
   kubernetesVersion: {
-    description: `The target Kubernetes version, ${KNOWN_VERSIONS}, or a range such as "1.33-1.36", which reports problems in any of its versions. Default: the newest.`,
+    description: `The Kubernetes version, ${KNOWN_VERSIONS}, or a range such as "1.33-1.36", which reports problems in any of its versions. Default: the newest.`,
     read: readVersion,
   },
   featureGates: {

@@ -127,22 +127,30 @@ class ReadFollower implements Tracer {
     if (dependence) this.current.direct = join(this.current.direct, dependence)
   }
 
-  /** What the result of the current statement depends on so far. */
+  /** Returns the taint of the current statement's result so far, from its operands and its included templates. */
   private summarize(): Dependence {
     const { statement, direct, included } = this.current
     const { edited, reading, isWritten } = this.changes
     const combined = join(direct, included)
     const isChanged = direct.isChanged || edited.has(statement) || reading.has(statement)
-    // An include that is passed a changed value, such as an image, can print a whole workload. The included statements
-    // are judged individually instead.
-    const isOnlyPassed = isInclude(statement) && !edited.has(statement)
-    const meetsRead = isOnlyPassed ? direct.readsCluster || combined.readsInTpl : combined.readsCluster
+    const isClusterDependent = this.isClusterDependent(combined)
     return {
       readsCluster: combined.readsCluster,
       readsInTpl: combined.readsInTpl || (combined.readsCluster && !isWritten(statement)),
       isChanged,
-      isUndecided: combined.isUndecided || (isChanged && meetsRead),
+      isUndecided: combined.isUndecided || (isChanged && isClusterDependent),
     }
+  }
+
+  /**
+   * Checks whether a cluster read counts for the current statement. An unedited include that is passed a changed value,
+   * such as an image, can print a whole workload. Its included statements are judged individually, so only reads in
+   * its operands or in a text that `tpl` runs count for the include itself.
+   */
+  private isClusterDependent(combined: Dependence): boolean | undefined {
+    const { statement, direct } = this.current
+    const isUneditedInclude = isInclude(statement) && !this.changes.edited.has(statement)
+    return isUneditedInclude ? direct.readsCluster || combined.readsInTpl : combined.readsCluster
   }
 
   onStatement(statement: Statement): void {

@@ -55,6 +55,17 @@ interface Attempt {
   trace: BranchTrace
 }
 
+/** The results for the goals that were searched so far. */
+interface CoverageProgress {
+  /** The attempts that reached a goal. Later goals can reuse them. */
+  successes: Attempt[]
+  /** Keyed by the joined --set arguments. */
+  renderings: Map<string, CoveringValues>
+  unreached: PlacedStatement[]
+  /** The statements that run, but for which not all values that could change their result were tried. */
+  undecided: PlacedStatement[]
+}
+
 /**
  * Finds sets of --set arguments that together run every goal statement, reusing earlier sets where possible. `search`
  * is the budget for all goals. Once its steps are negative, further searches fail and their goals are reported as
@@ -68,53 +79,66 @@ export function* coverStatements(
   search: Budget = { steps: Number.POSITIVE_INFINITY },
 ): Task<Coverage> {
   const graph = buildCallGraph(chart)
-  const successes: Attempt[] = []
-  const renderings = new Map<string, CoveringValues>()
-  const unreached: PlacedStatement[] = []
-  const undecided: PlacedStatement[] = []
-  const addRendering = (
-    assignments: readonly Assignment[],
-    targetStatement: PlacedStatement,
-    enablesTarget: boolean,
-  ) => {
-    const set = assignments.map(formatAssignment)
-    const rendering = renderings.get(set.join()) ?? {
-      set,
-      assignments,
-      targetStatements: [],
-      isMadeUp: assignments.some(({ isMadeUp }) => isMadeUp),
-      enablesTarget,
-    }
-    if (set.length > 0) renderings.set(set.join(), rendering)
-    rendering.targetStatements.push(targetStatement)
-    rendering.enablesTarget ||= enablesTarget
-  }
-
-  for (const { targetStatement, needsBothBranches, isOptional = false } of goals) {
-    // The statements of one branch would all repeat the same search.
-    const isHopeless = unreached.some(
-      failed => failed.file === targetStatement.file && isSameBranch(failed, targetStatement),
-    )
-    const hasRoom = renderings.size < INPUT_LIMITS.alternatives
-    const path = graph.pathTo(targetStatement)
+  const progress: CoverageProgress = { successes: [], renderings: new Map(), unreached: [], undecided: [] }
+  for (const goal of goals) {
+    const path = graph.pathTo(goal.targetStatement)
     const trace = createTrace(chart, release, repository, search)
-    const known = successes.find(attempt => attempt.trace.reached.has(targetStatement.statement))
-    const success =
-      known ?? (hasRoom && !isHopeless ? yield* findValuesToReach(targetStatement.statement, path, trace) : undefined)
-    if (!success) {
-      if (!isOptional) unreached.push(targetStatement)
-      continue
-    }
-    if (!known) successes.push(success)
-    addRendering(success.assignments, targetStatement, true)
-    if (!needsBothBranches) continue
-    const flips = hasRoom ? yield* findFlips(targetStatement.statement, success, path, trace) : undefined
-    if (!flips && !isOptional) undecided.push(targetStatement)
-    for (const { assignments, disablesBlock } of flips ?? [])
-      addRendering(assignments, targetStatement, isOptional || !disablesBlock)
+    yield* coverGoal(progress, goal, path, trace)
   }
-  return { renderings: [...renderings.values()], unreached: [...unreached, ...undecided] }
+  return { renderings: [...progress.renderings.values()], unreached: [...progress.unreached, ...progress.undecided] }
 }
+
+/** Records values that run the goal's statement and, if the goal needs them, values that change its result. */
+function* coverGoal(
+  progress: CoverageProgress,
+  { targetStatement, needsBothBranches, isOptional = false }: CoverageGoal,
+  path: PathToStatement,
+  trace: Trace,
+): Task<void> {
+  const { statement } = targetStatement
+  const hasRoom = progress.renderings.size < INPUT_LIMITS.alternatives
+  let success = progress.successes.find(attempt => attempt.trace.reached.has(statement))
+  if (!success && hasRoom && !isInUnreachedBranch(progress, targetStatement)) {
+    success = yield* findValuesToReach(statement, path, trace)
+    if (success) progress.successes.push(success)
+  }
+  if (!success) {
+    if (!isOptional) progress.unreached.push(targetStatement)
+    return
+  }
+  addRendering(progress, success.assignments, targetStatement, true)
+  if (!needsBothBranches) return
+
+  const flips = hasRoom ? yield* findFlips(statement, success, path, trace) : undefined
+  if (!flips && !isOptional) progress.undecided.push(targetStatement)
+  for (const { assignments, disablesBlock } of flips ?? [])
+    addRendering(progress, assignments, targetStatement, isOptional || !disablesBlock)
+}
+
+/** Adds a statement to the rendering with these assignments. Without assignments, no further rendering is needed. */
+function addRendering(
+  { renderings }: CoverageProgress,
+  assignments: readonly Assignment[],
+  targetStatement: PlacedStatement,
+  enablesTarget: boolean,
+): void {
+  if (assignments.length === 0) return
+  const set = assignments.map(formatAssignment)
+  const rendering = renderings.get(set.join()) ?? {
+    set,
+    assignments,
+    targetStatements: [],
+    isMadeUp: assignments.some(({ isMadeUp }) => isMadeUp),
+    enablesTarget,
+  }
+  renderings.set(set.join(), rendering)
+  rendering.targetStatements.push(targetStatement)
+  rendering.enablesTarget ||= enablesTarget
+}
+
+/** Checks whether the search already failed for a statement of the same branch, and so would fail again. */
+const isInUnreachedBranch = ({ unreached }: CoverageProgress, statement: PlacedStatement): boolean =>
+  unreached.some(failed => failed.file === statement.file && isSameBranch(failed, statement))
 
 const isSameBranch = (a: PlacedStatement, b: PlacedStatement): boolean =>
   a.definition === b.definition && a.parent?.control === b.parent?.control && a.parent?.branch === b.parent?.branch

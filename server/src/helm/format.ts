@@ -8,7 +8,8 @@ import { goTypeOf, integerOfValue, isBytes, isDict, isList, NIL_LIST, sortedEntr
 
 export function formatGoFloat(value: number): string {
   if (Number.isFinite(value)) return formatShortestFloat(value.toExponential())
-  return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf'
+  if (Number.isNaN(value)) return 'NaN'
+  return value > 0 ? '+Inf' : '-Inf'
 }
 
 /** `join` copies its parts, which would copy a deeply nested text once for each level. Concatenation only links them. */
@@ -69,9 +70,14 @@ export function quoteTemplateString(text: string): string {
     if (char === PLACEHOLDER || (char > '~' && printable().test(char))) return char
     const short = ESCAPES.letters[ESCAPES.characters.indexOf(char)]
     const code = char.codePointAt(0) ?? 0
-    return `\\${short ?? (code < 0x80 ? `x${formatHex(code, 2)}` : code < 0x10000 ? `u${formatHex(code, 4)}` : `U${formatHex(code, 8)}`)}`
+    return `\\${short ?? formatHexEscape(code)}`
   })
   return `"${escaped}"`
+}
+
+function formatHexEscape(code: number): string {
+  if (code < 0x80) return `x${formatHex(code, 2)}`
+  return code < 0x10000 ? `u${formatHex(code, 4)}` : `U${formatHex(code, 8)}`
 }
 
 const RADIXES: Readonly<Record<string, number>> = { d: 10, x: 16, o: 8, b: 2 }
@@ -128,7 +134,7 @@ export function printf(format: string, args: readonly Value[]): string {
       const text = applyVerb(verb, value, precision)
       if (text === undefined) return `%!${verb}(${describe(value)})`
       const isNumber = typeof value === 'number' || integerOfValue(value) !== undefined
-      const sign = !isNumber ? '' : text[0] === '-' ? '-' : (verb !== 'v' && /[+ ]/.exec(flags)?.[0]) || ''
+      const sign = isNumber ? signOf(text, verb, flags) : ''
       const rest = sign === '-' ? text.slice(1) : text
       if (flags.includes('-')) return (sign + rest).padEnd(Number(width))
       return flags.includes('0')
@@ -138,6 +144,13 @@ export function printf(format: string, args: readonly Value[]): string {
   }
   const text = format.replace(/%([-+# 0]*)(\d*)(?:\.(\d*))?(?:\[(\d{1,9})\])?(.?)/gsu, replace)
   return isReordered || next >= args.length ? text : `${text}%!(EXTRA ${args.slice(next).map(describe).join(', ')})`
+}
+
+/** Returns the sign of a formatted number: its minus, or the plus or space that the flags ask for. */
+function signOf(text: string, verb: string, flags: string): string {
+  if (text[0] === '-') return '-'
+  if (verb === 'v') return ''
+  return /[+ ]/.exec(flags)?.[0] ?? ''
 }
 
 /**

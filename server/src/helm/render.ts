@@ -111,8 +111,9 @@ function runOrExplain(template: PlannedTemplate, definitions: Definitions, missi
     return runTemplate(template, definitions, missing.size > 0 ? onRead : undefined)
   } catch (thrown) {
     const { message, kind, origin } = toRenderError(thrown)
+    if (kind === 'unsupported') throw new RenderError(message, kind, origin)
     const isCaused = usesMissing || (kind === 'dependency' && missing.size > 0)
-    throw new RenderError(message, kind === 'unsupported' ? kind : isCaused ? 'dependency' : 'failure', origin)
+    throw new RenderError(message, isCaused ? 'dependency' : 'failure', origin)
   }
 }
 

@@ -40,8 +40,13 @@ const BASE_60 = /^[-+]?\d[\d_]*(?::[0-5]?\d)+(?:\.[\d_]*)?$/
 
 function escapeCharacter(char: string): string {
   const code = char.codePointAt(0) ?? 0
-  const [letter, digits] = code <= 0xff ? ['x', 2] : code <= 0xffff ? ['u', 4] : ['U', 8]
+  const [letter, digits] = hexEscapeFor(code)
   return `\\${ESCAPES.letters[ESCAPES.characters.indexOf(char)] ?? letter + formatHex(code, digits).toUpperCase()}`
+}
+
+function hexEscapeFor(code: number): [letter: string, digits: number] {
+  if (code <= 0xff) return ['x', 2]
+  return code <= 0xffff ? ['u', 4] : ['U', 8]
 }
 
 const isOtherType = (text: string): boolean =>
@@ -78,10 +83,15 @@ function formatScalar(value: Value, column: number, indent: string, isPretty: bo
   if (typeof value !== 'string') return toJson(value)
   if (!value.includes('\n') || UNPRINTABLE.test(value) || / (?:\n|$)/.test(value))
     return isPretty ? quoteIfNeeded(value) : fold(quoteIfNeeded(value), column, indent)
-  const chomping = !value.endsWith('\n') ? '-' : value === '\n' || value.endsWith('\n\n') ? '+' : ''
+  const chomping = chompingIndicatorOf(value)
   const lines = value.replace(/\n$/, '').split('\n')
   spendCharacters(lines.length * indent.length)
   return `|${/^[ \n]/.test(value) ? 2 : ''}${chomping}\n${lines.map(line => line && indent + line).join('\n')}`
+}
+
+function chompingIndicatorOf(text: string): string {
+  if (!text.endsWith('\n')) return '-'
+  return text === '\n' || text.endsWith('\n\n') ? '+' : ''
 }
 
 /**

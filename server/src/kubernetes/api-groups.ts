@@ -40,16 +40,26 @@ export function findGroupFault(group: string, resources: readonly string[]): Gro
  */
 export function nearestGroup(written: string, resources: readonly string[] = []): string | undefined {
   const text = written.trim().toLowerCase()
-  const base = withoutVersion(text) ?? text
-  const suggestion =
-    base === '' && text !== 'v1' ? undefined : isRealGroup(base) ? base : (suggestApiGroup(base) ?? nearGroup(base))
-  const home = findCommonGroup(resources)
-  if (home !== undefined && (suggestion === undefined || !resources.every(name => groupHasResource(suggestion, name))))
-    return home
-  if (suggestion !== undefined && (base !== '' || resources.every(name => groupHasResource('', name))))
-    return suggestion
-  return base !== written && base.includes('.') && isDns1123Subdomain(base) ? base : undefined
+  const name = withoutVersion(text) ?? text
+  // Of the bare versions, only "v1" stands for the core group.
+  const groupByName = name === '' && text !== 'v1' ? undefined : correctGroupName(name)
+  const groupByResources = findCommonGroup(resources)
+  if (groupByName === undefined) return groupByResources ?? suggestCustomGroup(name, written)
+  if (groupByResources !== undefined && !groupHasResources(groupByName, resources)) return groupByResources
+  // "v1" is also a version of other groups, so the resources have to confirm the core group.
+  if (name === '' && !groupHasResources('', resources)) return undefined
+  return groupByName
 }
+
+const correctGroupName = (name: string): string | undefined =>
+  isRealGroup(name) ? name : (suggestApiGroup(name) ?? nearGroup(name))
+
+/** Suggests the normalized name if it can be a custom group: "example.com" for "Example.com/v1". */
+const suggestCustomGroup = (name: string, written: string): string | undefined =>
+  name !== written && name.includes('.') && isDns1123Subdomain(name) ? name : undefined
+
+const groupHasResources = (group: string, resources: readonly string[]): boolean =>
+  resources.every(resource => groupHasResource(group, resource))
 
 /** "the core group", or the group in quotes. */
 export const formatApiGroupPhrase = (group: string): string => (group === '' ? 'the core group' : `group "${group}"`)

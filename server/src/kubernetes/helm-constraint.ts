@@ -89,7 +89,7 @@ export function satisfiesConstraint(version: SemanticVersion, constraint: string
       .split(/[\s,]+/)
       .filter(Boolean)
     const comparators = words.flatMap((word, i) =>
-      word === '-' ? [] : [parseComparator((words[i + 1] === '-' ? '>=' : words[i - 1] === '-' ? '<=' : '') + word)],
+      word === '-' ? [] : [parseComparator(rangeOperatorAt(words, i) + word)],
     )
     if (comparators.length === 0 || !comparators.every(comparator => comparator !== undefined)) return undefined
     // A pre-release only meets a constraint that names one.
@@ -99,6 +99,12 @@ export function satisfiesConstraint(version: SemanticVersion, constraint: string
     )
   })
   return alternatives.includes(undefined) ? undefined : alternatives.includes(true)
+}
+
+/** Returns the operator that a hyphen range implies for a word: "1.2 - 1.4" means ">=1.2 <=1.4". */
+function rangeOperatorAt(words: readonly string[], index: number): string {
+  if (words[index + 1] === '-') return '>='
+  return words[index - 1] === '-' ? '<=' : ''
 }
 
 /** Whether a patch release of 1.MINOR meets a constraint. undefined: the constraint is invalid. */

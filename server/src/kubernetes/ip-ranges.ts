@@ -1,3 +1,4 @@
+import { compareAscending } from '../base/compare.ts'
 import type { Cidr } from './cidr.ts'
 import { formatIp } from './ip.ts'
 
@@ -12,7 +13,7 @@ export interface IpRange {
 export function rangesOfCidr({ family, first, last }: Cidr, except: readonly Cidr[] = []): IpRange[] {
   const exceptions = except
     .filter(exception => exception.family === family && exception.last >= first && exception.first <= last)
-    .sort((a, b) => (a.first < b.first ? -1 : a.first > b.first ? 1 : 0))
+    .sort((a, b) => compareAscending(a.first, b.first))
   const ranges: IpRange[] = []
   let next = first
   for (const exception of exceptions) {

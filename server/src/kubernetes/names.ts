@@ -29,11 +29,14 @@ const SUBDOMAIN_RULE =
 /** The length in bytes, as in Go. */
 export function utf8Length(text: string): number {
   let bytes = 0
-  for (const char of text) {
-    const code = char.codePointAt(0) ?? 0
-    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4
-  }
+  for (const char of text) bytes += utf8LengthOfCodePoint(char.codePointAt(0) ?? 0)
   return bytes
+}
+
+function utf8LengthOfCodePoint(code: number): number {
+  if (code < 0x80) return 1
+  if (code < 0x800) return 2
+  return code < 0x10000 ? 3 : 4
 }
 
 /** `app`, `app.kubernetes.io/name`: IsQualifiedName. */

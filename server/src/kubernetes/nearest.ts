@@ -54,7 +54,11 @@ export function findUnshortened<T>(
 const LEAST_SHARED = 5
 
 /** How many typos a word of this length can have. */
-const maxTypos = (length: number): number => (length < 2 ? 0 : length < 6 ? 1 : length < 9 ? 2 : 3)
+function maxTypos(length: number): number {
+  if (length < 2) return 0
+  if (length < 6) return 1
+  return length < 9 ? 2 : 3
+}
 
 /** Hashes the text's characters into a 32-bit mask. Characters can collide. */
 function lettersOf(text: string): number {

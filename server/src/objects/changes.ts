@@ -92,8 +92,8 @@ export function createObjectChanges(
     return (
       differingPaths &&
       (version === 'after'
-        ? causeAt(version, object, differingPaths.own)
-        : causeAt('after', otherObject, differingPaths.other))
+        ? causeAt(version, object, differingPaths.inValue)
+        : causeAt('after', otherObject, differingPaths.inCounterpart))
     )
   }
   return {
@@ -140,26 +140,45 @@ const collectionKey = memoizeByObject((value: object) => JSON.stringify(value))
 const keyOf = (value: unknown): string | undefined =>
   isCollection(value) ? collectionKey(value) : JSON.stringify(value)
 
+/** The location of a difference in each of the compared values. */
+interface DifferingPaths {
+  inValue: Path
+  inCounterpart: Path
+}
+
 /**
  * Locates the difference between two values at `path`, and descends further while exactly one child differs. Returns
  * the path reached in each value (list items can move), or undefined if the values are equal at `path`.
  */
-function locateDifference(value: unknown, otherValue: unknown, path: Path): { own: Path; other: Path } | undefined {
-  const steps: Record<'own' | 'other', Path[number][]> = { own: [], other: [] }
-  for (let [a, b] = [value, otherValue]; keyOf(a) !== keyOf(b); ) {
-    if (!isCollection(a) || !isCollection(b)) return steps
-    const pairs = differingParts(a)(b)
-    const step = path[steps.own.length] ?? (pairs.size === 1 ? [...pairs.keys()][0] : undefined)
-    if (step === undefined) return steps
-    if (!pairs.has(step)) return a[step] === undefined && b[step] !== undefined ? steps : undefined
-    const twin = pairs.get(step)
-    steps.own.push(step)
-    if (twin === undefined) return { ...steps, own: path.length > steps.own.length ? path : steps.own }
-    steps.other.push(twin)
-    ;[a, b] = [a[step], b[twin]]
+function locateDifference(rootValue: unknown, rootCounterpart: unknown, path: Path): DifferingPaths | undefined {
+  const inValue: Path[number][] = []
+  const inCounterpart: Path[number][] = []
+  let value = rootValue
+  let counterpart = rootCounterpart
+  while (keyOf(value) !== keyOf(counterpart)) {
+    if (!isCollection(value) || !isCollection(counterpart)) return { inValue, inCounterpart }
+    const differingChildren = differingParts(value)(counterpart)
+    const step = path[inValue.length] ?? soleKeyOf(differingChildren)
+    if (step === undefined) return { inValue, inCounterpart }
+    if (!differingChildren.has(step)) {
+      const isOnlyInCounterpart = value[step] === undefined && counterpart[step] !== undefined
+      return isOnlyInCounterpart ? { inValue, inCounterpart } : undefined
+    }
+    const counterpartStep = differingChildren.get(step)
+    inValue.push(step)
+    if (counterpartStep === undefined) {
+      // The counterpart lacks this child, so the rest of `path` differs too.
+      return { inValue: path.length > inValue.length ? path : inValue, inCounterpart }
+    }
+    inCounterpart.push(counterpartStep)
+    value = value[step]
+    counterpart = counterpart[counterpartStep]
   }
   return undefined
 }
+
+const soleKeyOf = <Key>(map: ReadonlyMap<Key, unknown>): Key | undefined =>
+  map.size === 1 ? [...map.keys()][0] : undefined
 
 /** Cached, because each item of a long list can be a suspect. */
 const differingParts = memoizeByObject((a: object) => memoizeByObject((b: object) => findDifferingParts(a, b)))

@@ -143,8 +143,10 @@ class NodeReader implements StructReader {
 
 const NO_ITEMS: readonly Item[] = []
 
-const textValue = (value: unknown, text: string): string | undefined =>
-  hasPlaceholder(text) ? text : typeof value === 'string' ? value : undefined
+function textValue(value: unknown, text: string): string | undefined {
+  if (hasPlaceholder(text)) return text
+  return typeof value === 'string' ? value : undefined
+}
 
 const booleanValue = (value: unknown): boolean | undefined => (typeof value === 'boolean' ? value : undefined)
 

@@ -56,9 +56,14 @@ export interface Address {
 export function parseUrlAddress(url = ''): Address | undefined {
   const [, scheme, host, port] = /^([a-z][\w+.-]*):\/\/(?:[^/@]*@)?(\[[^\]]*\]|[\w.-]+)(?::(\d+))?/i.exec(url) ?? []
   if (host === undefined) return undefined
-  const usual = scheme === 'https' ? 443 : scheme === 'http' ? 80 : undefined
-  return { host: host.toLowerCase().replace(/\.$/, ''), port: port === undefined ? usual : Number(port) }
+  const defaultPort = DEFAULT_PORTS.get(scheme)
+  return { host: host.toLowerCase().replace(/\.$/, ''), port: port === undefined ? defaultPort : Number(port) }
 }
+
+const DEFAULT_PORTS: ReadonlyMap<string | undefined, number> = new Map([
+  ['https', 443],
+  ['http', 80],
+])
 
 /**
  * Builds a TCP connection to a host and port. As in cluster DNS, a host without a dot resolves to a Service in the

@@ -57,7 +57,8 @@ function verbLine(attributes: RequestAttributes, labels: ApiRequest['labels'] = 
   const known = findResourceInGroup(apiGroup, resource)
   const itself = apiGroup === '' && resource === 'namespaces'
   const everywhere = known?.namespaced === false ? [] : ['-A']
-  const place: string[] = itself ? [] : namespace === '' ? everywhere : ['-n', quoteShellWord(namespace)]
+  const namespaceOptions = () => (namespace === '' ? everywhere : ['-n', quoteShellWord(namespace)])
+  const place = itself ? [] : namespaceOptions()
   const who = isAnyUser(attributes) ? [] : ['--as', formatUserWord(user)]
   const ownGroups = hasImpliedGroups(attributes)
     ? []

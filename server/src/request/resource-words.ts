@@ -106,10 +106,16 @@ function preferred(word: string): ApiResource | undefined {
 
 /** "deployments.apps" for "apps/deployments" and "apps/v1/deployments". */
 export function correctGroupFirstResource(group: string, path: string): string | undefined {
-  const words = path.split('/', 3)
-  const word = words.length === 2 && VERSION.test(words[0] ?? '') ? words[1] : words.length === 1 ? words[0] : undefined
+  const word = resourceWordIn(path)
   const known = word && resourcesInGroup(group).length > 0 ? inGroup(group, word) : undefined
   return known && `${known.resource}.${known.group}`
+}
+
+/** Returns "deployments" for "deployments" and "v1/deployments"; undefined for any other form. */
+function resourceWordIn(path: string): string | undefined {
+  const words = path.split('/', 3)
+  if (words.length === 2 && VERSION.test(words[0] ?? '')) return words[1]
+  return words.length === 1 ? words[0] : undefined
 }
 
 function inGroup(group: string, word: string): ApiResource | undefined {

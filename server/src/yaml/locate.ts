@@ -37,8 +37,8 @@ export function createNodeLocator(root: Node | undefined): NodeLocator {
         child = next
       }
       if (child === undefined) return root ? { start: root.start, end: root.end } : { start: 0, end: 0 }
-      const key = 'key' in child ? child.key : child.value
-      const named = part === 'entry' ? child : part === 'key' ? key : child.value
+      const node = part === 'key' && 'key' in child ? child.key : child.value
+      const named = part === 'entry' ? child : node
       const { start, end } = isEmptySpan(named) ? child : named
       return { start, end }
     },

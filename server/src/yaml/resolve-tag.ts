@@ -50,14 +50,12 @@ const DATE = /^([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})/
 const TIME = /^([0-9]{1,2}):([0-9]{1,2}):([0-9]{1,2})([.,][0-9]+)?(.*)$/
 const ZONE = /^(Z|[-+]([0-9]{2}):([0-9]{2}))$/
 
-const daysIn = (year: number, month: number): number =>
-  month === 2
-    ? year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0)
-      ? 29
-      : 28
-    : [4, 6, 9, 11].includes(month)
-      ? 30
-      : 31
+const isLeapYear = (year: number): boolean => year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0)
+
+function daysIn(year: number, month: number): number {
+  if (month === 2) return isLeapYear(year) ? 29 : 28
+  return [4, 6, 9, 11].includes(month) ? 30 : 31
+}
 
 /** The four layouts in go-yaml v2's resolve.go, as Go's time.Parse accepts them. Only "!!timestamp" needs them. */
 function isTimestamp(text: string): boolean {
@@ -91,7 +89,7 @@ const SHAPE = /^[A-Za-z0-9+/]*={0,2}$/
 function decodeBase64(text: string): string | undefined {
   const packed = text.replace(/[\r\n]/g, '')
   if (packed.length % 4 !== 0 || !SHAPE.test(packed)) return undefined
-  const padding = packed.endsWith('==') ? 2 : packed.endsWith('=') ? 1 : 0
+  const padding = countPadding(packed)
   const octets = new Uint8Array((packed.length / 4) * 3 - padding)
   let bits = 0
   let held = 0
@@ -107,12 +105,16 @@ function decodeBase64(text: string): string | undefined {
   return decodeUtf8(octets)
 }
 
+function countPadding(base64: string): number {
+  if (base64.endsWith('==')) return 2
+  return base64.endsWith('=') ? 1 : 0
+}
+
 /** The length of the UTF-8 sequence that starts at `at` if it is valid, otherwise 0. */
 function sequenceLength(octets: Uint8Array, at: number): number {
   const first = octets[at] as number
   if (first < 0x80) return 1
-  const length =
-    first >= 0xc2 && first < 0xe0 ? 2 : first >= 0xe0 && first < 0xf0 ? 3 : first >= 0xf0 && first < 0xf5 ? 4 : 0
+  const length = lengthFromLeadByte(first)
   for (let i = 1; i < length; i++) if (((octets[at + i] ?? 0) & 0xc0) !== 0x80) return 0
   const second = octets[at + 1] ?? 0
   const bad =
@@ -121,6 +123,14 @@ function sequenceLength(octets: Uint8Array, at: number): number {
     (first === 0xf0 && second < 0x90) ||
     (first === 0xf4 && second > 0x8f)
   return bad ? 0 : length
+}
+
+/** Returns the length of the multibyte UTF-8 sequence that starts with this byte, or 0 if none can. */
+function lengthFromLeadByte(byte: number): number {
+  if (byte >= 0xc2 && byte < 0xe0) return 2
+  if (byte >= 0xe0 && byte < 0xf0) return 3
+  if (byte >= 0xf0 && byte < 0xf5) return 4
+  return 0
 }
 
 function decodeUtf8(octets: Uint8Array): string {

@@ -60,9 +60,13 @@ function readYamlDocuments(text: string, before: readonly StreamDocument[]): Yam
   while (head < texts.length && known(head, head)) head++
   let tail = texts.length
   while (tail > head && tail + shift > head && known(tail - 1, tail - 1 + shift)) tail--
+  const unchangedDocumentAt = (at: number) => {
+    if (at < head) return known(at, at)
+    return at >= tail ? known(at, at + shift) : undefined
+  }
   return texts.map((documentText, at) => {
-    const same = at < head ? known(at, at) : at >= tail ? known(at, at + shift) : undefined
-    if (same) return same
+    const unchanged = unchangedDocumentAt(at)
+    if (unchanged) return unchanged
     const document = parseDocument(documentText, { templates: true })
     return lacksMarker(at) ? addMissingMarkerProblem(document) : document
   })

@@ -68,7 +68,7 @@ describe('What kube-apiserver rejects in the output of a template', () => {
   it('is not an error if the default values leave it to the user', () => {
     assert.deepEqual(listed(files('')), ['information apiserver/invalid'])
   })
-  it('is a warning that names the values, if they had to switch it on', () => {
+  it('is a warning that names the values, if they had to enable it', () => {
     const [problem] = problemsOf(
       files('address: 10.0.0\nisolate: false', `{{- if .Values.isolate }}\n${template}{{- end }}`),
     )

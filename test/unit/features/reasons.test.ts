@@ -67,7 +67,7 @@ for (const [request, expected] of Object.entries(REASONS))
     assert.doesNotMatch(JSON.stringify(answer), /operator|cluster-admin/)
   })
 
-test('a subject in the wrong namespace is a remark', () =>
+test('a subject in the wrong namespace is a note', () =>
   assert.deepEqual(answerTo('get pods -n shop --as shop/jobs').reasonNotes, [
     'RoleBinding shop/jobs is for ServiceAccount default/jobs, which only has the same name',
   ]))

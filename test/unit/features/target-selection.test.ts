@@ -63,7 +63,7 @@ test('the edit for an account that no file shows is only printed', () => {
   assert.match(edit?.objects ?? '', /name: importer/)
 })
 
-test('plain files that repeat a kustomization are a remark', () => {
+test('plain files that repeat a kustomization are a note', () => {
   const { word, notes } = ask({ ...overlay('config', granting('list')), 'old.yaml': granting('get') }, LIST)
   assert.deepEqual([word, notes], ['Allowed', ['With old.yaml instead: denied']])
 })

@@ -242,7 +242,7 @@ describe('the fix', () => {
 describe('a denial that another warning explains', () => {
   it.each([
     ['a typo in a peer', { policy: ingress(`{from: [{${pods('wbe')}}]}`) }],
-    ['a slip in a port', { policy: ingress(`{from: [{${pods('web')}}], ports: [{port: 8081}]}`) }],
+    ['a typo in a port', { policy: ingress(`{from: [{${pods('web')}}], ports: [{port: 8081}]}`) }],
     ['a policy that misses its pods', { policy: policy('db', pods('store')), further: denyAll('Ingress') }],
   ])('is not reported again: %s', (_, changes) => assert.deepEqual(problemsWith(changes), []))
 })

@@ -140,7 +140,7 @@ describe('A port that the pods do not have', () => {
   const OTHERS = [deployment('pilot'), deployment('clerk'), service('ledger', 7140)]
   const warnings = (...objects: string[]) => warningsOf(deployment('ledger'), ...OTHERS, ...objects)
 
-  test('is a slip if the similar port is closed to the peer', () => {
+  test('is a typo if the similar port is closed to the peer', () => {
     assert.match(warnings(allowing(rule('pilot', 7141), rule('clerk', 7140))).join(), /Did you mean 7140/)
     assert.deepEqual(warnings(allowing(rule('pilot', 7141), rule('pilot', 7140))), [])
   })

@@ -56,11 +56,8 @@ function faultOf(group: string, resources: readonly string[]): Pick<DeadGroup, '
 function refineGroupSuggestion(group: string, suggestion: string | undefined): string | undefined {
   if (suggestion === undefined || isBuiltInGroup(suggestion)) return suggestion
   const base = group.split('/').find(part => part.includes('.') && isDns1123Subdomain(part))
-  return base !== undefined && base !== group
-    ? base
-    : group.includes(suggestion) || suggestion.startsWith(`${group}.`)
-      ? suggestion
-      : undefined
+  if (base !== undefined && base !== group) return base
+  return group.includes(suggestion) || suggestion.startsWith(`${group}.`) ? suggestion : undefined
 }
 
 export function deadGroupFixes({ list, index, group, suggestion, isListed }: DeadGroup): FixPlan[] {

@@ -102,10 +102,14 @@ function stepsOf(context: ServerContext, url: string | undefined, version: Minor
   const webhook = flags.given.get('audit-webhook-config-file')
   if (webhook && webhook.text !== '') {
     const mode = flags.given.get('audit-webhook-mode')?.text ?? 'batch'
-    const how = hasPlaceholder(mode) ? '' : mode === 'batch' ? ', in batches' : ', before the request is answered'
-    add(webhook.name, 'audit webhook', `sent to ${url || `the server in ${webhook.text}`}${how}`)
+    add(webhook.name, 'audit webhook', `sent to ${url || `the server in ${webhook.text}`}${formatModeSuffix(mode)}`)
   }
   if (steps.length === 0 && !server.incomplete)
     add('audit-policy-file', 'audit log', 'nothing is written: --audit-log-path is missing', 'no-match')
   return steps
+}
+
+function formatModeSuffix(mode: string): string {
+  if (hasPlaceholder(mode)) return ''
+  return mode === 'batch' ? ', in batches' : ', before the request is answered'
 }

@@ -71,11 +71,16 @@ const FROM_API = ['configMap', 'secret', 'persistentVolumeClaim']
 
 function volumeOf(volume: StructReader, isStatic: boolean): [string, Volume] {
   const host = volume.struct('hostPath')
-  const source = host ? sourceOfHostPath(host.text('type')) : volume.given('emptyDir') ? 'pod' : 'any'
+  const source = sourceOfVolume(volume, host)
   const projected = volume.struct('projected')
   const parts = projected ? structsOf(projected, 'sources') : [volume]
   const needsApi = isStatic && parts.some(part => FROM_API.some(key => part.given(key)))
   return [volume.text('name'), { source, needsApi, hostPath: host?.text('path'), path: volume.path }]
+}
+
+function sourceOfVolume(volume: StructReader, hostPath: StructReader | undefined): Volume['source'] {
+  if (hostPath) return sourceOfHostPath(hostPath.text('type'))
+  return volume.given('emptyDir') ? 'pod' : 'any'
 }
 
 /**

@@ -30,8 +30,10 @@ export const BACKENDS = { 'audit-log-': 'audit-log-path', 'audit-webhook-': 'aud
  * Detects a quoted path or a URL. No shell is involved that would strip the quotes, and kube-apiserver does not
  * download files.
  */
-export const findPathMistake = (text: string): 'quotes' | 'url' | undefined =>
-  /^["'“‘]/.test(text) ? 'quotes' : /^https?:\/\//.test(text) ? 'url' : undefined
+export function findPathMistake(text: string): 'quotes' | 'url' | undefined {
+  if (/^["'“‘]/.test(text)) return 'quotes'
+  return /^https?:\/\//.test(text) ? 'url' : undefined
+}
 
 /**
  * Returns the flag with its value resolved to an absolute path. Undefined if the flag is unset, is not a file path, or

@@ -22,65 +22,100 @@ const VERSION = 'audit.k8s.io/v1'
 
 /** AuditOptions.Validate (k8s.io/apiserver/pkg/server/options/audit.go), with its errors in the same order. */
 export function validateAuditFlags(given: ReadonlyMap<string, GivenFlag>, version: Minor): Rejection[] {
-  const settingOf = (name: string) => {
-    const definition = findFlagDefinition(name)
-    const givenValue = given.get(name)?.value
-    if (givenValue !== undefined || !definition) return givenValue
-    const initial = parseFlagValue(definition.type, defaultOfFlag(definition, version))
-    return 'value' in initial ? initial.value : undefined
-  }
-  const text = (name: string) => String(settingOf(name) ?? '')
-  const number = (name: string) => (hasPlaceholder(text(name)) ? Number.NaN : Number(settingOf(name)))
-
-  const errorsOf = (backend: 'log' | 'webhook'): Rejection[] => {
-    const prefix = `audit-${backend}`
-    const positive = (option: string, words: string): Rejection[] => {
-      const flag = `${prefix}-${option}`
-      if (!(number(flag) <= 0)) return []
-      return [
-        rejection(flag, 'must be greater than 0', `invalid audit ${words} ${text(flag)}, must be a positive number`),
-      ]
-    }
-    const mode = text(`${prefix}-mode`)
-    const isThrottled = settingOf(`${prefix}-batch-throttle-enable`) === true
-    const batch = [
-      ...positive('batch-buffer-size', `batch ${backend} buffer size`),
-      ...positive('batch-max-size', `batch ${backend} max batch size`),
-      ...(isThrottled ? positive('batch-throttle-qps', `batch ${backend} throttle QPS`) : []),
-      ...(isThrottled ? positive('batch-throttle-burst', `batch ${backend} throttle burst`) : []),
-    ]
-    return [
-      ...oneOf(`${prefix}-mode`, mode, MODES, `invalid audit ${backend} mode ${mode}, allowed modes are`),
-      ...(mode === 'batch' ? batch.slice(0, 1) : []),
-      ...truncation(prefix, positive('truncate-max-event-size', `truncate ${backend} max event size`)),
-      ...apiVersion(`${prefix}-version`, text(`${prefix}-version`)),
-    ]
-  }
-
-  const truncation = (prefix: string, event: readonly Rejection[]): readonly Rejection[] => {
-    const [flag, largest] = [`${prefix}-truncate-max-batch-size`, `${prefix}-truncate-max-event-size`]
-    if (event.length > 0 || !(number(flag) < number(largest))) return event
-    const words = `invalid audit truncate ${prefix.slice('audit-'.length)} max batch size ${text(flag)}`
-    const size = given.get(largest)?.text ?? text(largest)
-    const problem = `must be at least --${largest} (${size})`
-    return [rejection(flag, problem, `${words}, must be greater than max event size (${size})`)]
-  }
-
-  const notNegative = (flag: string): Rejection[] =>
-    number(flag) < 0
-      ? [rejection(flag, 'cannot be negative', `--${flag} ${text(flag)} can't be a negative number`)]
-      : []
-
-  const format = text('audit-log-format')
-  const log = () => [
-    ...errorsOf('log'),
-    ...oneOf('audit-log-format', format, FORMATS, `invalid audit log format ${format}, allowed formats are`),
-    ...['audit-log-maxage', 'audit-log-maxbackup', 'audit-log-maxsize'].flatMap(notNegative),
-  ]
+  const settings = createSettings(given, version)
   return [
-    ...(text('audit-log-path') === '' ? [] : log()),
-    ...(text('audit-webhook-config-file') === '' ? [] : errorsOf('webhook')),
+    ...(settings.text('audit-log-path') === '' ? [] : validateLogBackend(settings)),
+    ...(settings.text('audit-webhook-config-file') === '' ? [] : validateBackend(settings, 'webhook')),
   ]
+}
+
+type Backend = 'log' | 'webhook'
+
+/** Reads the effective value of a flag: the given value, or else the default. */
+interface Settings {
+  text(flag: string): string
+  /** Like `text`, but keeps the spelling of a given value. */
+  writtenText(flag: string): string
+  /** NaN for a templated value, so that no comparison rejects it. */
+  number(flag: string): number
+  isEnabled(flag: string): boolean
+}
+
+function createSettings(given: ReadonlyMap<string, GivenFlag>, version: Minor): Settings {
+  const settingOf = (flag: string) => {
+    const definition = findFlagDefinition(flag)
+    const givenValue = given.get(flag)?.value
+    if (givenValue !== undefined || !definition) return givenValue
+    const parsedDefault = parseFlagValue(definition.type, defaultOfFlag(definition, version))
+    return 'value' in parsedDefault ? parsedDefault.value : undefined
+  }
+  const text = (flag: string) => String(settingOf(flag) ?? '')
+  return {
+    text,
+    writtenText: flag => given.get(flag)?.text ?? text(flag),
+    number: flag => (hasPlaceholder(text(flag)) ? Number.NaN : Number(settingOf(flag))),
+    isEnabled: flag => settingOf(flag) === true,
+  }
+}
+
+function validateLogBackend(settings: Settings): Rejection[] {
+  const format = settings.text('audit-log-format')
+  const rotationFlags = ['audit-log-maxage', 'audit-log-maxbackup', 'audit-log-maxsize']
+  return [
+    ...validateBackend(settings, 'log'),
+    ...oneOf('audit-log-format', format, FORMATS, `invalid audit log format ${format}, allowed formats are`),
+    ...rotationFlags.flatMap(flag => requireNotNegative(settings, flag)),
+  ]
+}
+
+/** Validates the options that both backends have. */
+function validateBackend(settings: Settings, backend: Backend): Rejection[] {
+  const prefix = `audit-${backend}`
+  const mode = settings.text(`${prefix}-mode`)
+  return [
+    ...oneOf(`${prefix}-mode`, mode, MODES, `invalid audit ${backend} mode ${mode}, allowed modes are`),
+    ...(mode === 'batch' ? validateBatching(settings, backend) : []),
+    ...validateTruncation(settings, backend),
+    ...apiVersion(`${prefix}-version`, settings.text(`${prefix}-version`)),
+  ]
+}
+
+/** Returns only the first error in the batch options. */
+function validateBatching(settings: Settings, backend: Backend): Rejection[] {
+  const prefix = `audit-${backend}-batch`
+  const check = (option: string, label: string) =>
+    requirePositive(settings, `${prefix}-${option}`, `batch ${backend} ${label}`)
+  const rejections = [...check('buffer-size', 'buffer size'), ...check('max-size', 'max batch size')]
+  if (settings.isEnabled(`${prefix}-throttle-enable`))
+    rejections.push(...check('throttle-qps', 'throttle QPS'), ...check('throttle-burst', 'throttle burst'))
+  return rejections.slice(0, 1)
+}
+
+/** Checks that the maximum event size is positive, and that such an event fits into a batch. */
+function validateTruncation(settings: Settings, backend: Backend): Rejection[] {
+  const eventFlag = `audit-${backend}-truncate-max-event-size`
+  const batchFlag = `audit-${backend}-truncate-max-batch-size`
+  const eventRejections = requirePositive(settings, eventFlag, `truncate ${backend} max event size`)
+  if (eventRejections.length > 0) return eventRejections
+  const isBatchTooSmall = settings.number(batchFlag) < settings.number(eventFlag)
+  if (!isBatchTooSmall) return []
+  const errorStart = `invalid audit truncate ${backend} max batch size ${settings.text(batchFlag)}`
+  const eventSize = settings.writtenText(eventFlag)
+  const problem = `must be at least --${eventFlag} (${eventSize})`
+  return [rejection(batchFlag, problem, `${errorStart}, must be greater than max event size (${eventSize})`)]
+}
+
+function requirePositive(settings: Settings, flag: string, label: string): Rejection[] {
+  const isTooSmall = settings.number(flag) <= 0
+  if (!isTooSmall) return []
+  const error = `invalid audit ${label} ${settings.text(flag)}, must be a positive number`
+  return [rejection(flag, 'must be greater than 0', error)]
+}
+
+function requireNotNegative(settings: Settings, flag: string): Rejection[] {
+  const isNegative = settings.number(flag) < 0
+  if (!isNegative) return []
+  return [rejection(flag, 'cannot be negative', `--${flag} ${settings.text(flag)} can't be a negative number`)]
 }
 
 const rejection = (flag: string, problem: string, error: string): Rejection => ({ flag, problem, error })

@@ -29,8 +29,10 @@ export function findNetworkRisks(before: NetworkPolicy, after: NetworkPolicy): R
 
 const DIRECTIONS: readonly Direction[] = ['Ingress', 'Egress']
 
-const withoutPlaces = (key: string, value: unknown): unknown =>
-  key === 'path' || key === 'index' ? undefined : value instanceof Map ? [...value] : value
+function withoutPlaces(key: string, value: unknown): unknown {
+  if (key === 'path' || key === 'index') return undefined
+  return value instanceof Map ? [...value] : value
+}
 
 const serializeRule = (rule: NetworkPolicyRule): string => JSON.stringify(rule, withoutPlaces)
 

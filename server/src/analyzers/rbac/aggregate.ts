@@ -1,3 +1,4 @@
+import { compareAscending } from '../../base/compare.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { type LabelSelector, selectsLabels } from '../../objects/selectors.ts'
@@ -85,9 +86,7 @@ interface AggregatedRole {
 const byName = (sources: readonly AggregatedRole[]): AggregatedRole[] =>
   sources
     .filter(({ model }) => model.kind === 'ClusterRole')
-    .sort((a, b) => compare(a.model.metadata.name, b.model.metadata.name))
-
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+    .sort((a, b) => compareAscending(a.model.metadata.name, b.model.metadata.name))
 
 export const serializeRoleRule = ({
   verbs,

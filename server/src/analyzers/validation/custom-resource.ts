@@ -65,11 +65,16 @@ export function rejectedPartFinding(
   reason: string,
   fixes: FixPlan[] = [],
 ): Finding {
-  const { object, node, path } = part
-  const place = node.type === 'scalar' ? atValue : typeof path.at(-1) === 'string' ? atKey : atEntry
-  const error = errorAt(object, type, path.length > object.path.length ? place(path) : atKey([...path, 'kind']))
+  const { object, path } = part
+  const error = errorAt(object, type, placeOfPart(part))
   const name = formatPath(path.slice(object.path.length)) || 'it'
   return rejectionFinding(error, `kube-apiserver rejects the object: ${name} ${reason}`, fixes)
+}
+
+function placeOfPart({ object, node, path }: Part): Place {
+  if (path.length <= object.path.length) return atKey([...path, 'kind'])
+  if (node.type === 'scalar') return atValue(path)
+  return typeof path.at(-1) === 'string' ? atKey(path) : atEntry(path)
 }
 
 function ownFindings(part: Part, rules: CustomRules): Finding[] {

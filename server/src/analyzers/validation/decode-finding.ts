@@ -63,11 +63,10 @@ function describe(node: ReturnType<typeof deref>): string {
 function fixesFor(node: Node | undefined, path: Path, wanted: RequiredType): FixPlan[] {
   const value = convertScalar(node, wanted)
   if (value === undefined) return []
-  const title =
-    typeof value === 'string'
-      ? `Quote as "${value}"`
-      : Array.isArray(value)
-        ? `Change to a list: [${value}]`
-        : `Unquote: ${value}`
-  return [{ title, preferred: true, changes: [{ op: 'set', path, value }] }]
+  return [{ title: formatConversionTitle(value), preferred: true, changes: [{ op: 'set', path, value }] }]
+}
+
+function formatConversionTitle(value: unknown): string {
+  if (typeof value === 'string') return `Quote as "${value}"`
+  return Array.isArray(value) ? `Change to a list: [${value}]` : `Unquote: ${value}`
 }

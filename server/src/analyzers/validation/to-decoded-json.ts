@@ -21,16 +21,25 @@ export function toDecodedJson(node: Node | undefined, schema: Schema): Decoded |
     return resolved.items.map(item => toDecodedJson(item.value, items) ?? zero(items))
   }
   if (resolved?.type !== 'mapping') return type === 'object' || type === 'array' ? undefined : scalarOf(resolved?.value)
-  const { properties, additionalProperties: values } = schema
+  const { properties } = schema
   const entries = fieldsOf(resolved).all.flatMap(({ key, value }): [string, Decoded][] => {
-    const field = properties ? (Object.hasOwn(properties, key) ? properties[key] : undefined) : values || undefined
+    const field = schemaOfField(schema, key)
     if (!field || field.readOnly) return []
     const decodedValue = toDecodedJson(value, field)
-    return decodedValue === undefined ? (properties ? [] : [[key, zero(field)]]) : [[key, decodedValue]]
+    if (decodedValue !== undefined) return [[key, decodedValue]]
+    return properties ? [] : [[key, zero(field)]]
   })
   return properties || entries.length > 0 ? Object.fromEntries(entries) : undefined
 }
 
+function schemaOfField({ properties, additionalProperties }: Schema, key: string): Schema | undefined {
+  if (!properties) return additionalProperties || undefined
+  return Object.hasOwn(properties, key) ? properties[key] : undefined
+}
+
 const scalarOf = (value: string | number | boolean | null | undefined): Decoded | undefined => value ?? undefined
 
-const zero = ({ type: [type] }: Schema): Decoded => (type === 'object' ? {} : type === 'array' ? [] : '')
+function zero({ type: [type] }: Schema): Decoded {
+  if (type === 'object') return {}
+  return type === 'array' ? [] : ''
+}

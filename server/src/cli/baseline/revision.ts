@@ -63,7 +63,7 @@ export function openRevision(
   const open = (folder: string) => openRepository(folder, details => failure(notFetched(revision), details))
   const workTree = openWorkTree(resolve(top), resolve(top, indexFile), open(resolve(top)), tree)
   const isSearchedWhole = searched !== undefined && realPathOf(tree, searched) === resolve(top)
-  return treeOf(resolve(top), commit, { workTree, disk: tree, open, isSearchedWhole })
+  return createRevisionTree(resolve(top), commit, { workTree, disk: tree, open, isSearchedWhole })
 }
 
 /**
@@ -102,7 +102,46 @@ interface RevisionSource {
  * Builds the file tree of a commit. Unchanged and Git-ignored files are read from the disk, and all other files from
  * Git.
  */
-function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedWhole }: RevisionSource): EarlierTree {
+function createRevisionTree(top: string, commit: string, source: RevisionSource): EarlierTree {
+  const { workTree, disk, isSearchedWhole } = source
+  const listing = listRevision(top, commit, source)
+  const { folders, leftOutFiles, leftOutEntries, entryAt, isOnDisk, isUnchanged } = listing
+  const realPath = createLinkResolver(listing)
+  return {
+    realPath,
+    placeOnDisk: path => (isOnDisk(realPath(path)) ? realPath(path) : undefined),
+    findChangedSubmodules: () => findChangedSubmodules(top, listing, source),
+    findChangeExtent: once(() =>
+      isSearchedWhole ? findChangeExtent(listTrackedFiles(folders), workTree, isUnchanged) : 'paths',
+    ),
+    findUnseenChanges(canMatter) {
+      const idAt = (path: string) => (entryAt(path) ?? leftOutEntries.get(path))?.id
+      return findUnseenChanges({ idAt, isUnchanged }, workTree, canMatter)
+    },
+    listLeftOutFiles: () => leftOutFiles,
+    isShared: path => isUnchanged(realPath(path)),
+    ...createFileAccess(listing, realPath, disk),
+  }
+}
+
+/** The entries of a revision. Its lookups take real paths, and do not follow links. */
+interface RevisionListing {
+  folders: Folders
+  submodules: string[]
+  /** The files that a sparse checkout lacks. Their entries are in `leftOutEntries` instead of `folders`. */
+  leftOutFiles: string[]
+  leftOutEntries: Map<string, Entry>
+  /** Adds the entries of a submodule's commit to `folders`. */
+  loadSubmodule(folder: string, commit: string): void
+  entryAt(path: string): Entry | undefined
+  /** Checks whether Git ignores the path, or the path is outside of the repository. */
+  isOnDisk(path: string): boolean
+  /** Checks whether the file has the same content in the work tree. */
+  isUnchanged(path: string): boolean
+}
+
+/** Reads the names and IDs of a commit's files, but not their content. */
+function listRevision(top: string, commit: string, { workTree, open }: RevisionSource): RevisionListing {
   const folders: Folders = new Map()
   const load = (folder: string, commit: string) => addCommit(folders, commit, folder, open(folder))
   const submodules = load(top, commit)
@@ -116,71 +155,77 @@ function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedW
     (real: string) =>
       real !== top && (real === dirname(real) || entryAt(real)?.type === 'ignored' || isOnDisk(dirname(real))),
   )
-  const isInChart: (folder: string) => boolean = memoize(
-    (folder: string) => !!folders.get(folder)?.has(CHART_FILE) || (folders.has(folder) && isInChart(dirname(folder))),
-  )
   const isUnchanged = memoize((path: string) => {
     const entry = entryAt(path)
     if (!entry) return false
     return workTree.isRecordedAs(path, entry.id) || workTree.hasContentOf(path, entry.id)
   })
-  const expect = (path: string, { type, id, repository }: Entry) => {
-    if (type === 'link' || (type === 'file' && (isManifestFileName(path) || isInChart(dirname(path)))))
-      repository.expect(id, () => type === 'link' || !isUnchanged(path))
-  }
-  const known = new Map<string, string>()
-  /** Resolves symbolic links within the revision. A cyclic link stays unresolved, and has no type. */
+  return { folders, submodules, leftOutFiles, leftOutEntries, loadSubmodule: load, entryAt, isOnDisk, isUnchanged }
+}
+
+/**
+ * Creates a function that resolves symbolic links within the revision, and loads the submodules on the way. A cyclic
+ * link stays unresolved, and has no type.
+ */
+function createLinkResolver({ entryAt, isOnDisk, loadSubmodule }: RevisionListing): FileTree['realPath'] {
+  const realPaths = new Map<string, string>()
   function realPath(path: string): string {
-    const knownPath = known.get(path)
+    const knownPath = realPaths.get(path)
     if (knownPath !== undefined) return knownPath
     const [folder, name] = splitPath(path)
     if (folder === path) return path
     const inRealFolder = joinChildPath(realPath(folder), name)
-    known.set(path, inRealFolder)
+    realPaths.set(path, inRealFolder)
     const real = inRealFolder === path ? follow(inRealFolder) : realPath(inRealFolder)
-    known.set(path, real)
+    realPaths.set(path, real)
     return real
   }
   function follow(path: string): string {
     if (isOnDisk(path)) return existsSync(path) ? DISK.realPath(path) : path
     const entry = entryAt(path)
     // A submodule that is not checked out is empty in both versions.
-    if (entry?.type === 'submodule' && existsSync(join(path, '.git'))) load(path, entry.id)
+    if (entry?.type === 'submodule' && existsSync(join(path, '.git'))) loadSubmodule(path, entry.id)
     if (entry?.type !== 'link') return path
     return realPath(resolve(dirname(path), entry.repository.read(entry.id, INPUT_LIMITS.foundFileBytes).toString()))
   }
+  return realPath
+}
+
+function findChangedSubmodules(
+  top: string,
+  { submodules, entryAt }: RevisionListing,
+  { workTree, disk }: RevisionSource,
+): string[] {
+  if (submodules.length === 0 && !existsSync(join(top, '.gitmodules'))) return []
+  const currentSubmodules = new Map([...workTree.index()].filter(([, { isSubmodule }]) => isSubmodule))
+  const paths = new Set([...submodules, ...currentSubmodules.keys()])
+  // A folder with content has replaced the submodule, or is its checkout.
+  const isEmpty = (path: string) => disk.typeAt(path) !== 'folder' || disk.entries(path).length === 0
+  return [...paths].filter(path => currentSubmodules.get(path)?.id !== entryAt(path)?.id && isEmpty(path))
+}
+
+/** Creates the methods that list and read the revision's files. */
+function createFileAccess(
+  listing: RevisionListing,
+  realPath: FileTree['realPath'],
+  disk: FileTree,
+): Pick<FileTree, 'typeAt' | 'entries' | 'read'> {
+  const { folders, entryAt, isOnDisk, isUnchanged } = listing
+  const queuePrefetch = createPrefetcher(listing)
   return {
-    realPath,
-    placeOnDisk: path => (isOnDisk(realPath(path)) ? realPath(path) : undefined),
-    findChangedSubmodules() {
-      if (submodules.length === 0 && !existsSync(join(top, '.gitmodules'))) return []
-      const now = new Map([...workTree.index()].filter(([, { isSubmodule }]) => isSubmodule))
-      const paths = new Set([...submodules, ...now.keys()])
-      // A folder with content has replaced the submodule, or is its checkout.
-      const isEmpty = (path: string) => disk.typeAt(path) !== 'folder' || disk.entries(path).length === 0
-      return [...paths].filter(path => now.get(path)?.id !== entryAt(path)?.id && isEmpty(path))
-    },
-    findChangeExtent: once(() =>
-      isSearchedWhole ? findChangeExtent(listTrackedFiles(folders), workTree, isUnchanged) : 'paths',
-    ),
-    findUnseenChanges(canMatter) {
-      const idAt = (path: string) => (entryAt(path) ?? leftOutEntries.get(path))?.id
-      return findUnseenChanges({ idAt, isUnchanged }, workTree, canMatter)
-    },
-    listLeftOutFiles: () => leftOutFiles,
-    isShared: path => isUnchanged(realPath(path)),
     typeAt(path) {
       const real = realPath(path)
       if (isOnDisk(real)) return DISK.typeAt(real)
       const entry = entryAt(real)
-      if (entry) expect(real, entry)
-      return entry?.type === 'file' ? 'file' : folders.has(real) ? 'folder' : undefined
+      if (entry) queuePrefetch(real, entry)
+      if (entry?.type === 'file') return 'file'
+      return folders.has(real) ? 'folder' : undefined
     },
     entries(folder) {
       const real = realPath(folder)
       if (isOnDisk(real)) return DISK.entries(real)
       return Array.from(folders.get(real) ?? [], ([name, entry]) => {
-        expect(joinChildPath(real, name), entry)
+        queuePrefetch(joinChildPath(real, name), entry)
         return { name, isFile: () => entry.type === 'file', isDirectory: () => entry.type === 'folder' }
       })
     },
@@ -191,6 +236,17 @@ function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedW
       if (entry?.type !== 'file') throw new Error('it is not a regular file')
       return isUnchanged(real) ? disk.read(real, limit) : entry.repository.read(entry.id, limit)
     },
+  }
+}
+
+/** Creates a function that tells the repository which blobs will probably be read: links, manifests and chart files. */
+function createPrefetcher({ folders, isUnchanged }: RevisionListing): (path: string, entry: Entry) => void {
+  const isInChart: (folder: string) => boolean = memoize(
+    (folder: string) => !!folders.get(folder)?.has(CHART_FILE) || (folders.has(folder) && isInChart(dirname(folder))),
+  )
+  return (path, { type, id, repository }) => {
+    if (type === 'link' || (type === 'file' && (isManifestFileName(path) || isInChart(dirname(path)))))
+      repository.expect(id, () => type === 'link' || !isUnchanged(path))
   }
 }
 

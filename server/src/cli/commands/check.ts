@@ -191,8 +191,10 @@ function parseExcludeOption(patterns: readonly string[] = []): readonly string[]
 }
 
 /** Returns the default for --severity, which is low enough to show all problems of the enabled presets. */
-const leastSeverity = (presets: readonly Preset[]): Severity =>
-  presets.includes('tidy') ? 'hint' : presets.includes('security') ? 'information' : 'warning'
+function leastSeverity(presets: readonly Preset[]): Severity {
+  if (presets.includes('tidy')) return 'hint'
+  return presets.includes('security') ? 'information' : 'warning'
+}
 
 interface FixOptions {
   /** Only problems that are shown are fixed. */

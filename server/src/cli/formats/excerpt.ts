@@ -40,7 +40,12 @@ function cellsOf(text: string): { text: string; width: number } {
   for (const char of text) {
     const cell = char === '\t' ? '  ' : toPrintableLine(char)
     shown += cell
-    width += NO_WIDTH.test(cell) ? 0 : WIDE.test(cell) ? 2 : cell.length === 2 && char === '\t' ? 2 : 1
+    width += char === '\t' ? cell.length : displayWidthOf(cell)
   }
   return { text: shown, width }
+}
+
+function displayWidthOf(char: string): number {
+  if (NO_WIDTH.test(char)) return 0
+  return WIDE.test(char) ? 2 : 1
 }

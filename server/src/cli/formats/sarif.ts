@@ -29,9 +29,7 @@ export function formatSarifReport(report: CheckReport, view: View = { color: fal
       driver: { name: 'Whichrule', version: VERSION, semanticVersion: VERSION, rules: rulePages.map(descriptor) },
     },
     columnKind: 'utf16CodeUnits',
-    invocations: [
-      { executionSuccessful: !report.hasFailed, exitCode: report.hasFailed ? 2 : isFailedReport(report) ? 1 : 0 },
-    ],
+    invocations: [{ executionSuccessful: !report.hasFailed, exitCode: exitCodeOf(report) }],
     artifacts: report.files.filter(uri => !view.nameObject?.(uri)).map(uri => ({ location: { uri: sarifUri(uri) } })),
     results: report.problems.map((problem, i) => ({
       ruleId: problem.rule,
@@ -42,6 +40,11 @@ export function formatSarifReport(report: CheckReport, view: View = { color: fal
     properties: { kubernetesVersion: report.kubernetesVersion },
   }
   return `${JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs: [run] }, null, 2)}\n`
+}
+
+function exitCodeOf(report: CheckReport): number {
+  if (report.hasFailed) return 2
+  return isFailedReport(report) ? 1 : 0
 }
 
 function descriptor(rule: RulePage) {

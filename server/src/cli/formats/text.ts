@@ -125,18 +125,19 @@ function totals(
   const cluster = files.length === 1 ? nameObject?.(files[0] ?? '') : undefined
   const where = (cluster ?? count(files.length, 'file')) + (others.length > 0 ? ` (${others.join(', ')})` : '')
   const without = emptyNote(files.length, empty())
-  const none =
-    minor.length === 0
-      ? 'problems'
-      : minor.some(({ severity }) => severity === 'warning')
-        ? 'errors'
-        : 'errors or warnings'
+  const none = nameReportedProblems(minor)
   const folder = defaultFolder ? 'Checked the current folder. ' : ''
   if (problems.length === 0) return `${folder}No ${none} in ${where}${without}.`
   const fixes = fixNote(problems.filter(({ uri }) => writable.has(uri)))
   const left = problems.filter(({ fixes, uri }) => notUtf8.has(uri) && fixes.some(fix => fix.preferred)).length
   const leave = left === 0 ? '' : ` --fix skips ${left} in files that are not in UTF-8.`
   return `${folder}${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')}) in ${where}${without}.${fixes}${leave}`
+}
+
+/** Returns the noun for "No problems in 3 files", which must not cover the minor problems that exist. */
+function nameReportedProblems(minor: readonly Problem[]): string {
+  if (minor.length === 0) return 'problems'
+  return minor.some(({ severity }) => severity === 'warning') ? 'errors' : 'errors or warnings'
 }
 
 function fixNote(problems: readonly Problem[]): string {

@@ -69,27 +69,40 @@ function stripNonOutputActions(line: string): string {
 
 /**
  * Returns the template lines that can render the value of a key at `column`. `end` is the offset at which to append:
- * the end of the value's last line, after any nested blocks have closed.
+ * the end of the value's last line, after any nested `{{ if }}` blocks have closed.
  */
 export function linesOfValue({ text, offset }: TemplateKey, column: number): { lines: string[]; end: number } {
-  const branchAt = createBranchFinder(text, [])
-  const keyBranch = branchAt(offset)
+  const openBlocksAt = createBranchFinder(text, [])
+  const keyBlocks = openBlocksAt(offset)
+  const start = lineEnd(text, offset)
   const lines: string[] = []
-  let [end, isPending] = [lineEnd(text, offset), false]
-  const start = end
+  let end = start
+  let hasContentAfterEnd = false
   for (const { 0: line, index } of text.slice(start).matchAll(/.+/g)) {
-    const blocks = branchAt(start + index + line.length)
-    const content = stripNonOutputActions(line)
-    const indent = Number(/indent (\d+)/.exec(content)?.[1] ?? content.search(/\S/))
-    const isContent = !/^\s*(?:#|$)/.test(content)
-    const isInside = isContent && (indent > column || (indent === column && /^\s*- /.test(content)))
-    const isNextKey = isContent && !isInside && !/^\s*\{\{/.test(content)
-    if (isNextKey || line.startsWith('---') || keyBranch.some((block, i) => block !== blocks[i])) break
+    const endOfLine = start + index + line.length
+    const openBlocks = openBlocksAt(endOfLine)
+    const type = classifyLine(line, column)
+    const leavesKeyBlock = keyBlocks.some((block, i) => block !== openBlocks[i])
+    if (type === 'after value' || leavesKeyBlock) break
     lines.push(line)
-    isPending ||= isInside
-    if (isPending && blocks.length === keyBranch.length) [end, isPending] = [start + index + line.length, false]
+    hasContentAfterEnd ||= type === 'in value'
+    if (hasContentAfterEnd && openBlocks.length === keyBlocks.length) {
+      end = endOfLine
+      hasContentAfterEnd = false
+    }
   }
   return { lines, end }
+}
+
+/** Decides by indentation whether a template line belongs to the value of a key. Comments and bare actions are neutral. */
+function classifyLine(line: string, keyColumn: number): 'in value' | 'after value' | 'neutral' {
+  if (line.startsWith('---')) return 'after value'
+  const content = stripNonOutputActions(line)
+  if (/^\s*(?:#|$)/.test(content)) return 'neutral'
+  const indent = Number(/indent (\d+)/.exec(content)?.[1] ?? content.search(/\S/))
+  const isListItem = /^\s*- /.test(content)
+  if (indent > keyColumn || (indent === keyColumn && isListItem)) return 'in value'
+  return /^\s*\{\{/.test(content) ? 'neutral' : 'after value'
 }
 
 export const isInRangeLoop = (key: TemplateKey | undefined): boolean =>

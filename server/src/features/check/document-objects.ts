@@ -65,7 +65,7 @@ export function* checkObjectsOfDocument(
     lookUp,
     writtenOf: createWrittenFinder(policies, document),
   }
-  const ofBuilt = builtSettings ? yield* checkBuiltObjects(document.document, built, builtSettings) : []
+  const builtFindings = builtSettings ? yield* checkBuiltObjects(document.document, built, builtSettings) : []
 
   const buildsByPath = indexBuilds(built, document)
   const writtenCluster = snapshot && lookUp && (() => lookUp(snapshot.written()))
@@ -76,22 +76,24 @@ export function* checkObjectsOfDocument(
     buildsByPath,
     writtenCluster,
   })
-  const printed = ofBuilt.filter(({ isRendered }) => isRendered)
-  const inText = [
+  const renderedFindings = builtFindings.filter(({ isRendered }) => isRendered)
+  const textFindings = [
     ...reports.filter(report => !(chartFile && isForOtherVersions(report, chartFile))),
-    ...ofBuilt.filter(
+    ...builtFindings.filter(
       report => !report.isRendered && (superseded.size === 0 || !superseded.has(identifyFindingPlace(report))),
     ),
     ...(buildsByPath.size === 0 ? checkUnbuiltWorkloads(uri, document, settings) : []),
   ]
     .filter(report => !(snapshot && file && isMissingInMergedFile(report, file, snapshot)))
-    .map(report => (chartFile ? withConditionNote(report, printed, chartFile) : report))
+    .map(report => (chartFile ? withConditionNote(report, renderedFindings, chartFile) : report))
 
   const rendered = built.filter(({ object }) => object.rendered)
-  if (!builtSettings || rendered.length === 0) return inText
+  if (!builtSettings || rendered.length === 0) return textFindings
+  // Check the rendered objects again without their cluster, to see which findings other objects resolve or change.
   const withoutCluster = { ...builtSettings, lookUp: undefined, limit: createProblemLimit(settings) }
-  const alone = inText.length === 0 ? [] : yield* checkBuiltObjects(document.document, rendered, withoutCluster)
-  return mergeRenderedFindings(inText, printed, alone)
+  const standaloneFindings =
+    textFindings.length === 0 ? [] : yield* checkBuiltObjects(document.document, rendered, withoutCluster)
+  return mergeRenderedFindings(textFindings, renderedFindings, standaloneFindings)
 }
 
 /**

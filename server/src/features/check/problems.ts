@@ -62,7 +62,7 @@ export function toProblem(
 
 /**
  * Prepares a message for display. A long message is truncated in the middle, because its start states the problem and
- * its end states the remedy.
+ * its end states the fix.
  */
 function toDisplayedMessage(text: string): string {
   const fullText = displayText(text)

@@ -25,7 +25,8 @@ import { byteLength, sliceBytes } from './strings.ts'
 
 function lengthOf(value: Value): number {
   if (typeof value === 'string' || isBytes(value)) return byteLength(toSprigString(value))
-  return isList(value) ? value.length : isDict(value) ? value.size : failRendering(`${goTypeOf(value)} has no length`)
+  if (isList(value)) return value.length
+  return isDict(value) ? value.size : failRendering(`${goTypeOf(value)} has no length`)
 }
 
 function index(container: Value, key: Value): Value {

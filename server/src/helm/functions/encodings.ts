@@ -85,7 +85,8 @@ const parseMap = (format: 'yaml' | 'json') =>
 const parseList = (format: 'yaml' | 'json') =>
   defineFunction('r', text => {
     const value = parse(text, format)
-    return isList(value) ? value : value === null ? NIL_LIST : createList([PLACEHOLDER])
+    if (isList(value)) return value
+    return value === null ? NIL_LIST : createList([PLACEHOLDER])
   })
 
 const escapeHtml = (json: string): string =>

@@ -99,7 +99,10 @@ export const NUMBER_FUNCTIONS: Functions = {
   int: defineFunction('n', value => value),
   int64: defineFunction('n', int64),
   float64: defineFunction('f', value => value),
-  atoi: defineFunction('s', text => (/^[-+]?\d{1,18}$/.test(text) ? BigInt(text) : isUnknownValue(text) ? text : 0n)),
+  atoi: defineFunction('s', text => {
+    if (/^[-+]?\d{1,18}$/.test(text)) return BigInt(text)
+    return isUnknownValue(text) ? text : 0n
+  }),
   add: defineFunction('n*', values => int64(values.reduce((a, b) => a + b, 0n))),
   add1: defineFunction('n', value => int64(value + 1n)),
   sub: defineFunction('nn', (a, b) => int64(a - b)),

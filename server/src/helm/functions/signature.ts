@@ -43,8 +43,10 @@ const PARAMETERS = {
   b: (value: Value, name: string) => (typeof value === 'boolean' ? value : wrongType('bool', value, name)),
   i: (value: Value, name: string) => (typeof value === 'bigint' ? Number(value) : wrongType('int', value, name)),
   l: (value: Value, name: string): List => (isList(value) ? value : wrongType('a list', value, name)),
-  d: (value: Value, name: string, result: Result): Dict =>
-    isDict(value) ? value : result === undefined ? new Map() : wrongType('a map', value, name),
+  d: (value: Value, name: string, result: Result): Dict => {
+    if (isDict(value)) return value
+    return result === undefined ? new Map() : wrongType('a map', value, name)
+  },
   /** any, cast to int64 */
   n: toInteger,
   /** any, cast to float64 */

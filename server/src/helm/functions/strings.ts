@@ -113,13 +113,10 @@ const print = (values: readonly Value[]): string =>
   )
 
 const escapeQuery = (text: string): string =>
-  text.replace(/[^\w.~\ue000-]/gu, char =>
-    char === ' '
-      ? '+'
-      : /[!'()*]/.test(char)
-        ? `%${char.charCodeAt(0).toString(16).toUpperCase()}`
-        : encodeURIComponent(char),
-  )
+  text.replace(/[^\w.~\ue000-]/gu, char => {
+    if (char === ' ') return '+'
+    return /[!'()*]/.test(char) ? `%${char.charCodeAt(0).toString(16).toUpperCase()}` : encodeURIComponent(char)
+  })
 
 export const STRING_FUNCTIONS: Functions = {
   print: defineFunction('a*', print),

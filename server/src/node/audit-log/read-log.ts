@@ -82,8 +82,7 @@ export async function* readCompleteLines(stream: AsyncIterable<Uint8Array>): Asy
   try {
     for await (const chunk of unzipped(stream)) {
       size += chunk.length
-      const end =
-        size < PART ? 0 : size > INPUT_LIMITS.auditLog.lineBytes ? chunk.length : chunk.lastIndexOf(LINE_FEED) + 1
+      const end = findPartEnd(chunk, size)
       if (end === 0) pendingChunks.push(chunk)
       else {
         yield Buffer.concat([...pendingChunks, chunk.subarray(0, end)])
@@ -96,6 +95,13 @@ export async function* readCompleteLines(stream: AsyncIterable<Uint8Array>): Asy
   }
   if (size > 0) yield Buffer.concat(pendingChunks)
   if (failure) throw failure
+}
+
+/** Returns the offset in `chunk` at which the current part ends, or 0 if the part continues in the next chunk. */
+function findPartEnd(chunk: Uint8Array, bufferedBytes: number): number {
+  if (bufferedBytes < PART) return 0
+  if (bufferedBytes > INPUT_LIMITS.auditLog.lineBytes) return chunk.length
+  return chunk.lastIndexOf(LINE_FEED) + 1
 }
 
 const LINE_FEED = 10

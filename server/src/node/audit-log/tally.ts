@@ -98,8 +98,10 @@ const canHaveBody = ({ level, events = [] }: AuditOutcome, stage: AuditStage): b
     : events.some(event => event.stage === stage && event.requestObject)
 
 function removedBytes({ request, response }: BodySizes, { level, omitManagedFields }: RuleOutcome): number {
-  const removed = ({ all: bodyBytes, managedFields }: BodySizes['request'], isLogged: boolean) =>
-    !isLogged ? bodyBytes : omitManagedFields ? managedFields : 0
+  const removed = ({ all: bodyBytes, managedFields }: BodySizes['request'], isLogged: boolean) => {
+    if (!isLogged) return bodyBytes
+    return omitManagedFields ? managedFields : 0
+  }
   return removed(request, level !== 'Metadata') + removed(response, level === 'RequestResponse')
 }
 

@@ -13,16 +13,17 @@ export const BYTE_ORDER_MARK = '\ufeff'
 
 /** UTF-8, or UTF-16 if a byte order mark says so, like go-yaml. */
 export const decodeText = memoizeByObject((bytes: Buffer): DecodedText => {
-  const utf16 =
-    bytes[0] === 0xff && bytes[1] === 0xfe
-      ? 'utf-16le'
-      : bytes[0] === 0xfe && bytes[1] === 0xff
-        ? 'utf-16be'
-        : undefined
+  const utf16 = detectUtf16(bytes)
   if (utf16) return { ...unmark(new TextDecoder(utf16, { ignoreBOM: true }).decode(bytes)), writable: false }
   const { text, byteOrderMark } = unmark(bytes.toString('utf8'))
   return { text, byteOrderMark, writable: isUtf8(bytes) }
 })
+
+function detectUtf16(bytes: Buffer): 'utf-16le' | 'utf-16be' | undefined {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le'
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be'
+  return undefined
+}
 
 function unmark(whole: string): Omit<DecodedText, 'writable'> {
   const byteOrderMark = whole.startsWith(BYTE_ORDER_MARK)

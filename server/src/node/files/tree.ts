@@ -37,7 +37,8 @@ function typeAt(path: string): FileType | undefined {
     // Most lookups are for a kustomization or a chart that is not there, and an exception is slow.
     const stats = statSync(path, { throwIfNoEntry: false })
     if (!stats) return undefined
-    return stats.isDirectory() ? 'folder' : stats.isFile() ? 'file' : 'other'
+    if (stats.isDirectory()) return 'folder'
+    return stats.isFile() ? 'file' : 'other'
   } catch (error) {
     if (NOTHING_THERE.has((error as NodeJS.ErrnoException).code)) return undefined
     throw error

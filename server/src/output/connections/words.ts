@@ -64,13 +64,17 @@ export function verdictReasonParts(
   if (open.length === 0) return ruleReasonParts(reach, verdict, preferredSide)
   const unread = [egress, ingress].find(side => side.allowed === 'depends' && side.dependsOn)
   if (unread) return [{ text: `${unread.dependsOn}, which is not evaluated` }]
-  const isEvery = egress.allowed === 'all' && ingress.allowed === 'all'
-  const written: ReachVerdict = { ...verdict, allowed: ports.length === 0 ? 'none' : isEvery ? 'all' : 'some' }
+  const written: ReachVerdict = { ...verdict, allowed: allowedAsWritten(verdict) }
   const allows = ports.length === 0 ? '' : `${formatAllowedPorts(written)}, `
   return [
     { text: `${open.join(' and ')}; ${hasOtherKinds(reach) ? '' : 'NetworkPolicies '}as written: ${allows}` },
     ...ruleReasonParts(reach, written, preferredSide),
   ]
+}
+
+function allowedAsWritten({ ports, egress, ingress }: ReachVerdict): ReachVerdict['allowed'] {
+  if (ports.length === 0) return 'none'
+  return egress.allowed === 'all' && ingress.allowed === 'all' ? 'all' : 'some'
 }
 
 const hasOtherKinds = memoizeByObject(({ policies }: Reach) => policies.some(({ kind }) => kind))
@@ -112,8 +116,8 @@ function denial(
   const leaving = deniedBy(reach, egress, 'at egress')
   const arriving = deniedBy(reach, ingress, 'at ingress')
   const sides = [leaving, arriving].filter(parts => parts.length > 0)
-  const ownPart = preferredSide === 'egress' ? leaving : preferredSide === 'ingress' ? arriving : []
-  const [first, second] = ownPart.length > 0 ? [ownPart] : sides
+  const preferredParts = preferredSide ? { egress: leaving, ingress: arriving }[preferredSide] : []
+  const [first, second] = preferredParts.length > 0 ? [preferredParts] : sides
   if (!first) return [{ text: 'egress and ingress allow different ports' }]
   return [{ text: 'denied ' }, ...first, ...(second ? [{ text: ', ' }, ...second] : [])]
 }

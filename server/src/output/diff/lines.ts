@@ -90,9 +90,13 @@ const formatBuckets = (buckets: readonly string[]): string =>
     : `in the bucket${buckets.length > 1 ? 's' : ''} ${listAnd(buckets.map(quoteIfNeeded))}`
 
 function describeAudit(entry: AuditChange): Described {
-  const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'
-  const line = draftDiffLine(sign, formatAuditChange(entry), entry)
+  const line = draftDiffLine(auditSignOf(entry), formatAuditChange(entry), entry)
   return { entry, title: 'Audit log', lines: [line] }
+}
+
+function auditSignOf({ logs }: AuditChange): '-' | '+' | '~' {
+  if (logs === 'less') return '-'
+  return logs === 'more' ? '+' : '~'
 }
 
 function describeDriver(entry: DriverChange): Described {

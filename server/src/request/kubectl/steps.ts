@@ -110,7 +110,8 @@ export const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch',
 
 function verbFor(word: string, about: LineObject | undefined): string | undefined {
   if (word === 'read') return about?.many ? 'list' : 'get'
-  return word !== 'find' ? word : about?.many ? 'list' : undefined
+  if (word === 'find') return about?.many ? 'list' : undefined
+  return word
 }
 
 type CommandTarget = Pick<LineObject, 'name' | 'labels'> & ResolvedResource & { subresource: string }

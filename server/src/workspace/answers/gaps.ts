@@ -23,34 +23,40 @@ const listChangedObjects = memoizeByObject(({ sources }: ChosenCluster) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
 )
 
-/** Finds the objects that are relevant to the query and have changes that the build could not compute (`changedBy`). */
-function findUncertainObjects(
-  cluster: ChosenCluster,
-  { analyzer, participants, request }: QueryWithOutcome,
-): KubernetesObject[] {
-  if (listChangedObjects(cluster).length === 0) return []
-  // A Service's pods can have any name. If a workload has the same name as the Service, assume that it provides the
-  // pods.
-  const services = participants.flatMap(({ type, name }) => {
-    const named =
-      type === 'pods' ? [...cluster.sources.keys()].filter(object => readObjectName(object).name === name) : []
-    return named.some(isWorkload) ? [] : named.filter(({ kind }) => kind === 'Service')
-  })
-  const isParticipant = (object: KubernetesObject) =>
-    participants.length === 0 ||
-    participants.some(({ name }) => name?.includes(readObjectName(object).name)) ||
-    (object.kind !== 'Service' &&
-      services.some(service => readObjectName(service).namespace === readObjectName(object).namespace))
-  const { kinds = [], isReadIfNamed } = READS[analyzer] ?? {}
-  const isElsewhere = (object: KubernetesObject) =>
-    object.kind === 'Namespace' &&
-    request &&
-    participants.every(({ namespace }) => namespace && namespace !== readObjectName(object).name)
-  return listChangedObjects(cluster).filter(
-    object =>
-      (kinds.includes(object.kind ?? '') && !isElsewhere(object)) || (isReadIfNamed?.(object) && isParticipant(object)),
-  )
+/** Finds the objects that the query reads, and that have changes which the build could not compute (`changedBy`). */
+function findUncertainObjects(cluster: ChosenCluster, query: QueryWithOutcome): KubernetesObject[] {
+  const changedObjects = listChangedObjects(cluster)
+  if (changedObjects.length === 0) return []
+  const { kinds = [], isReadIfNamed } = READS[query.analyzer] ?? {}
+  const mayBeParticipant = createParticipantTest(cluster, query)
+  const isAlwaysRead = (object: KubernetesObject) =>
+    kinds.includes(object.kind ?? '') && !isUnrelatedNamespace(object, query)
+  return changedObjects.filter(object => isAlwaysRead(object) || (isReadIfNamed?.(object) && mayBeParticipant(object)))
 }
+
+/** Returns a predicate for the objects that a query may refer to: by their name, or as the pods of a Service. */
+function createParticipantTest(cluster: ChosenCluster, { participants }: QueryWithOutcome) {
+  const serviceNamespaces = participants
+    .flatMap(({ type, name }) => (type === 'pods' ? findServicesWithUnknownPods(name, cluster) : []))
+    .map(service => readObjectName(service).namespace)
+  return (object: KubernetesObject): boolean => {
+    if (participants.length === 0) return true
+    const { name, namespace } = readObjectName(object)
+    if (participants.some(participant => participant.name?.includes(name))) return true
+    return object.kind !== 'Service' && serviceNamespaces.includes(namespace)
+  }
+}
+
+/** A Service's pods can have any name. If a workload has the Service's name, it is assumed to provide the pods. */
+function findServicesWithUnknownPods(name: string | undefined, { sources }: ChosenCluster): KubernetesObject[] {
+  const objects = [...sources.keys()].filter(object => readObjectName(object).name === name)
+  return objects.some(isWorkload) ? [] : objects.filter(({ kind }) => kind === 'Service')
+}
+
+const isUnrelatedNamespace = (object: KubernetesObject, { request, participants }: QueryWithOutcome): boolean =>
+  object.kind === 'Namespace' &&
+  request !== undefined &&
+  participants.every(({ namespace }) => namespace && namespace !== readObjectName(object).name)
 
 interface GapQuery<T>
   extends Pick<ClusterQuery<T>, 'decidingObjects'>,

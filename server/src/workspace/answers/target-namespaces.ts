@@ -10,38 +10,42 @@ import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import { findMatches, listParticipants } from '../target-selection/participants.ts'
 
 /**
- * Lists the namespaces that the files may be applied to, most likely first. If participants defined in the files imply
- * namespaces, returns only those namespaces. `named` lists all namespaces in the query.
+ * Lists the namespaces that objects without `metadata.namespace` may be applied to, most likely first. For example, a
+ * query about shop/web implies "shop" if the files define web without a namespace.
  */
 export function findTargetNamespaces(
   chosen: ChosenCluster,
   participants: readonly Participant[],
-  named: readonly string[],
+  queryNamespaces: readonly string[],
 ): string[] {
   const cluster = chosen.read()
-  const chart = chosen.targets.find(isChart)
-  if (!hasObjectWithoutNamespace(cluster)) return [chart?.namespace ?? FILES_NAMESPACE]
-  const implied = participants.flatMap(participant => {
-    const ofMatches = chosen.targets
-      .flatMap(target => findMatches(participant, target))
-      .map(({ namespace }) => namespace)
-    if (participant.namespace) return ofMatches.includes('') ? participant.namespace : []
-    return participant.type === 'pods' && new Set(ofMatches).size === 1 && ofMatches[0] !== '' ? ofMatches : []
-  })
+  if (!hasObjectWithoutNamespace(cluster)) return [chosen.targets.find(isChart)?.namespace ?? FILES_NAMESPACE]
+
+  const implied = participants.flatMap(participant => findImpliedNamespace(participant, chosen) ?? [])
   if (implied.length > 0) return [...new Set(implied)]
-  // A connection end without a namespace can be in any namespace that has a policy.
-  const hasEndWithoutNamespace = participants.some(({ type, namespace }) => type === 'pods' && namespace === undefined)
-  const ofPolicies = hasEndWithoutNamespace
-    ? cluster.policies.map(({ object }) => readObjectName(object).namespace)
-    : []
-  // Every cluster has kube-system, so a query with only one end there does not imply that these files are applied
-  // there.
-  const isAboutKubeSystem = !hasEndWithoutNamespace && named.every(name => name === 'kube-system')
-  const likely = named.filter(name => name !== 'kube-system' || isAboutKubeSystem)
-  const namespaces = [...new Set([...likely, ...ofPolicies])].filter(name => name !== '')
-  if (hasEndWithoutNamespace) return namespaces.includes('default') ? namespaces : [...namespaces, FILES_NAMESPACE]
+
+  // Every cluster has kube-system, so one end there does not imply that these files are applied there.
+  const outsideKubeSystem = queryNamespaces.filter(name => name !== 'kube-system')
+  if (participants.some(({ type, namespace }) => type === 'pods' && namespace === undefined)) {
+    // A connection end without a namespace can be in any namespace that has a policy.
+    const policyNamespaces = cluster.policies.map(({ object }) => readObjectName(object).namespace)
+    const namespaces = distinctNames([...outsideKubeSystem, ...policyNamespaces])
+    return namespaces.includes('default') ? namespaces : [...namespaces, FILES_NAMESPACE]
+  }
+  const namespaces = distinctNames(outsideKubeSystem.length > 0 ? outsideKubeSystem : queryNamespaces)
   return namespaces.length > 0 ? namespaces : [FILES_NAMESPACE]
 }
+
+/** Returns a participant's namespace if only the query gives it, or for pods, if only the files give it. */
+function findImpliedNamespace(participant: Participant, { targets }: ChosenCluster): string | undefined {
+  const definitions = targets.flatMap(target => findMatches(participant, target))
+  const written = new Set(definitions.map(({ namespace }) => namespace))
+  if (participant.namespace) return written.has('') ? participant.namespace : undefined
+  const isUnambiguous = participant.type === 'pods' && written.size === 1 && !written.has('')
+  return isUnambiguous ? definitions[0]?.namespace : undefined
+}
+
+const distinctNames = (names: readonly string[]): string[] => [...new Set(names)].filter(name => name !== '')
 
 export const hasObjectWithoutNamespace = (cluster: Cluster): boolean => cluster.memo(isOpenCluster)
 

@@ -37,10 +37,9 @@ export const canBeNamedAfterRelease = (participant: Participant): boolean =>
   isNamedParticipant(participant) && isAccountOrPods(participant)
 
 /**
- * Chooses a release for each chart, plus an alternative if either end of a connection could name the release. Many
- * charts name an object exactly like the release and would match any name, so a release name is only inferred for a
- * participant that is not found elsewhere. The charts that then have the most participants get the name, and the
- * shortest name breaks ties.
+ * Chooses a release name for each chart. For example, a query about the pods blog-redis implies the release "blog" of
+ * the chart redis. Many charts would match any name, so a name is only inferred for a participant that is not found
+ * otherwise. If either end of a connection could name the release, both releases are returned.
  */
 export function* chooseReleases(
   charts: readonly InstallableChart[],
@@ -49,33 +48,41 @@ export function* chooseReleases(
   isKnown: (participant: Participant) => boolean,
 ): Task<ChartTarget[]> {
   const named = participants.filter(isNamedParticipant)
-  const defaults = yield* mapTask(charts, chart => deployForParticipants(chart, participants, releaseOptions))
+  const defaultReleases = yield* mapTask(charts, chart => deployForParticipants(chart, participants, releaseOptions))
   const missing = named
     .filter(participant => canBeNamedAfterRelease(participant) && !isKnown(participant))
-    .filter(participant => !defaults.some(release => hasParticipant(release, participant)))
-  if (missing.length === 0) return defaults
+    .filter(participant => !defaultReleases.some(release => hasParticipant(release, participant)))
+  if (missing.length === 0) return defaultReleases
+
   // An end that other files define is outside the chart, so it does not name the release.
   const inCharts = participants.filter(participant => !isKnown(participant))
-  const renamed = yield* mapTask(charts, chart => chooseRelease(chart, inCharts, releaseOptions))
-  const explaining = renamed
-    .filter(release => countParticipants(release, missing) > 0)
-    .sort((a, b) => countParticipants(b, named) - countParticipants(a, named) || a.release.length - b.release.length)
-  const [first] = explaining
-  const best = explaining.filter(
-    release =>
-      release.release === first?.release && countParticipants(release, named) === countParticipants(first, named),
-  )
-  const releases = defaults.map((byDefault, i) => {
-    const release = renamed[i] ?? byDefault
-    // A chart whose default release already has one participant can still get its release name from another
-    // participant's labels.
-    return best.includes(release) || countParticipants(byDefault, named) > 0 ? release : byDefault
+  const inferredReleases = yield* mapTask(charts, chart => chooseRelease(chart, inCharts, releaseOptions))
+  const bestReleases = findBestReleases(inferredReleases, missing, named)
+  const releases = defaultReleases.map((defaultRelease, i) => {
+    const inferred = inferredReleases[i] ?? defaultRelease
+    // A chart that already has one participant can still get its release name from another participant's labels.
+    return bestReleases.includes(inferred) || countParticipants(defaultRelease, named) > 0 ? inferred : defaultRelease
   })
-  const alternatives = yield* mapTask(best, release => {
-    const chart = charts[renamed.indexOf(release)] as InstallableChart
+
+  const alternatives = yield* mapTask(bestReleases, release => {
+    const chart = charts[inferredReleases.indexOf(release)] as InstallableChart
     return findAlternativeRelease(chart, release, { missing, participants }, releaseOptions)
   })
   return [...releases, ...alternatives.flat()]
+}
+
+/** Among the releases that have a missing participant, keeps those with the most participants and then the shortest name. */
+function findBestReleases(
+  releases: readonly ChartTarget[],
+  missing: readonly Participant[],
+  participants: readonly Participant[],
+): ChartTarget[] {
+  const score = (release: ChartTarget) => countParticipants(release, participants)
+  const ranked = releases
+    .filter(release => countParticipants(release, missing) > 0)
+    .sort((a, b) => score(b) - score(a) || a.release.length - b.release.length)
+  const [best] = ranked
+  return ranked.filter(candidate => candidate.release === best?.release && score(candidate) === score(best))
 }
 
 /**

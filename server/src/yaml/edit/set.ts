@@ -49,8 +49,10 @@ export function replaceValue(document: YamlDocument, path: Path, value: Json): S
   return setInBlock(document, changeTarget, layout, style)
 }
 
-const typeOf = (value: Json): Node['type'] =>
-  Array.isArray(value) ? 'sequence' : isJsonCollection(value) ? 'mapping' : 'scalar'
+function typeOf(value: Json): Node['type'] {
+  if (Array.isArray(value)) return 'sequence'
+  return isJsonCollection(value) ? 'mapping' : 'scalar'
+}
 
 /**
  * Returns a collection's keys and values. If the new value has the same type, only these nodes are lost, and the

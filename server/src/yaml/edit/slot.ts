@@ -31,10 +31,12 @@ export const hasNoText = (node: Node): boolean =>
 
 /** The start of the anchor and tag of a child's value, or of the value itself. */
 export function valueStart(text: string, child: Child): number {
-  const from = isEntry(child)
-    ? offsetAfterColon(text, child.key)
-    : text[child.start] === '-'
-      ? child.start + 1
-      : child.start
+  const from = offsetAfterIndicator(text, child)
   return Math.min(child.value.start, skipSpaceAndComments(text, from ?? child.value.start))
+}
+
+/** Returns the offset after an entry's colon or an item's dash. */
+function offsetAfterIndicator(text: string, child: Child): number | undefined {
+  if (isEntry(child)) return offsetAfterColon(text, child.key)
+  return text[child.start] === '-' ? child.start + 1 : child.start
 }

@@ -29,7 +29,7 @@ interface Piece {
  * nor JSON supports.
  */
 export function mapFlowScalarText(host: string, { style, start, end }: ScalarNode): ScalarText | undefined {
-  const pieceAt = style === 'double' ? doublePiece : style === 'single' ? singlePiece : verbatim
+  const pieceAt = pieceReaderFor(style)
   const quote = style === 'plain' ? 0 : 1
   const stop = end - quote
   const runs: Run[] = []
@@ -46,6 +46,11 @@ export function mapFlowScalarText(host: string, { style, start, end }: ScalarNod
     at = piece.end
   }
   return { text, runs }
+}
+
+function pieceReaderFor(style: ScalarNode['style']): typeof doublePiece {
+  if (style === 'double') return doublePiece
+  return style === 'single' ? singlePiece : verbatim
 }
 
 /**

@@ -30,8 +30,9 @@ export function parseProperties(p: Parser): Properties | undefined {
   const second = peekToken(p.scanner)
   const both = second.kind === (first.kind === ANCHOR ? TAG : ANCHOR)
   if (both) takeToken(p.scanner)
-  const anchor = first.kind === ANCHOR ? first : both ? second : undefined
-  const tag = first.kind === TAG ? first : both ? second : undefined
+  const secondProperty = both ? second : undefined
+  const anchor = first.kind === ANCHOR ? first : secondProperty
+  const tag = first.kind === TAG ? first : secondProperty
   // Like go-yaml, examines the next token before the tag.
   peekToken(p.scanner)
   return {

@@ -62,8 +62,10 @@ export function hexValue(code: number): number {
 }
 
 /** The line break in a scalar's text: LS and PS are kept, all others become LF. */
-export const breakText = (code: number): string =>
-  code === LINE_SEPARATOR ? '\u2028' : code === PARAGRAPH_SEPARATOR ? '\u2029' : '\n'
+export function breakText(code: number): string {
+  if (code === LINE_SEPARATOR) return '\u2028'
+  return code === PARAGRAPH_SEPARATOR ? '\u2029' : '\n'
+}
 
 /** The control characters of readerc.go: C0 and C1 without tab, LF, CR and NEL; DEL, U+FFFE, U+FFFF. */
 export const isRejectedCharacter = (code: number): boolean =>

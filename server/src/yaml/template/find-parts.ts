@@ -60,9 +60,14 @@ export const OUTPUT = { kind: 'output', loop: false, indent: -1, newLine: false 
 
 /** FreeMarker writes conditions and loops as "<#if …>" and "</#if>". */
 function directiveAt(tag: string, start: number): TemplatePart {
-  const kind =
-    tag[1] === '/' ? 'close' : tag.startsWith('<#else') ? 'middle' : /^<#(?:assign|--)/.test(tag) ? 'silent' : 'open'
+  const kind = directiveKindOf(tag)
   return { ...OUTPUT, start, end: start + tag.length, kind, loop: tag.startsWith('<#list') }
+}
+
+function directiveKindOf(tag: string): TemplatePart['kind'] {
+  if (tag[1] === '/') return 'close'
+  if (tag.startsWith('<#else')) return 'middle'
+  return /^<#(?:assign|--)/.test(tag) ? 'silent' : 'open'
 }
 
 const isOpening = (text: string, at: number): boolean => {

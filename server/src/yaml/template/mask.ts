@@ -106,8 +106,10 @@ function maskAsKey(
   return isKey ? `${' '.repeat(spaces)}${PLACEHOLDER.repeat(end - start - spaces - 1)}:` : undefined
 }
 
-const markOf = (part: TemplatePart, ofLines: boolean): string =>
-  !ofLines ? PLACEHOLDER : part.kind === 'output' ? OUTPUT_LINE : CONTROL_LINE
+function markOf(part: TemplatePart, ofLines: boolean): string {
+  if (!ofLines) return PLACEHOLDER
+  return part.kind === 'output' ? OUTPUT_LINE : CONTROL_LINE
+}
 
 /** Replaces each part by marks of the same length. */
 export function maskTemplateParts(text: string, parts: readonly TemplatePart[]): Masked {

@@ -25,7 +25,7 @@ export const repeatedEntryCheck = defineListCheck({
         const what = of ? `the ${of}` : appendMore(`"${item}"`, more)
         const title = `Remove ${what} (${by === undefined ? 'duplicate' : 'no effect'})`
         const at = of ? atEntry([...path, index]) : atValue([...path, index])
-        const message = repeats.length > 1 ? 'several' : by !== undefined ? 'covered' : of ? 'mapping' : 'text'
+        const message = chooseMessage(repeats.length, by, of)
         const data = { item, what, by: by ?? '', of: of ?? '', first: first + 1 }
         report(message, at, data, {
           related: [
@@ -43,6 +43,12 @@ export const repeatedEntryCheck = defineListCheck({
     }
   },
 })
+
+function chooseMessage(repeatCount: number, coveringItem: string | undefined, mappingNoun: string | undefined) {
+  if (repeatCount > 1) return 'several'
+  if (coveringItem !== undefined) return 'covered'
+  return mappingNoun ? 'mapping' : 'text'
+}
 
 interface Repetition {
   index: number

@@ -20,7 +20,7 @@ export const wrongGroupCheck = defineListCheck({
       )
       const isCovered = (share: number) =>
         items.every(({ fault }) => list.isCovered?.(fault.group, fault.suggestion, share))
-      const severity = isCovered(1) ? 'hint' : isCovered(0.6) ? 'information' : 'warning'
+      const severity = chooseSeverity(isCovered)
       const isWhole =
         items.length === list.resources.length &&
         list.groups.length === 1 &&
@@ -35,7 +35,7 @@ export const wrongGroupCheck = defineListCheck({
           right: formatApiGroupPhrase(fault.group),
           group: list.groups.map(formatApiGroupPhrase).join(' or '),
         }
-        const message = isWhole ? 'all' : item !== fault.suggestion ? 'word' : list.isGroupGiven ? 'item' : 'missing'
+        const message = isWhole ? 'all' : chooseItemMessage(item, fault.suggestion, list.isGroupGiven)
         const at = atValue(isWhole ? list.groupPath(0) : [...list.path, 'resources', index])
         // The fix moves all items. It is available at each, and preferred at the first, to be applied once.
         const isFirst = index === first.index
@@ -45,3 +45,13 @@ export const wrongGroupCheck = defineListCheck({
     }
   },
 })
+
+function chooseSeverity(isCovered: (share: number) => boolean) {
+  if (isCovered(1)) return 'hint'
+  return isCovered(0.6) ? 'information' : 'warning'
+}
+
+function chooseItemMessage(item: string, suggestion: string, isGroupGiven: boolean) {
+  if (item !== suggestion) return 'word'
+  return isGroupGiven ? 'item' : 'missing'
+}

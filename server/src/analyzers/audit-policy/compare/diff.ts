@@ -76,5 +76,6 @@ function directionOf({ before, after }: OutcomeChange): AuditChange['logs'] {
     levelOf(after) - levelOf(before) ||
     (after.events?.length ?? 0) - (before.events?.length ?? 0) ||
     Number(before.omitManagedFields) - Number(after.omitManagedFields)
-  return growth < 0 ? 'less' : growth > 0 ? 'more' : 'other stages'
+  if (growth < 0) return 'less'
+  return growth > 0 ? 'more' : 'other stages'
 }

@@ -66,15 +66,22 @@ function conditions(rule: AuditRule): string[] {
     namespaces.length > 0 ? `in ${formatShortList(namespaces)}` : '',
     who.length > 0 ? `by ${formatShortList(who)}` : '',
   ].filter(part => part !== '')
-  return parts.length > 0 ? parts : [rule.incomplete ? '…' : rule.index === 0 ? 'everything' : 'everything else']
+  if (parts.length > 0) return parts
+  if (rule.incomplete) return ['…']
+  return [rule.index === 0 ? 'everything' : 'everything else']
 }
 
 /** Returns the outline labels of a `resources` entry: its resources, or "all of apps" for a whole API group. */
 function resourceNames({ group, resources }: AuditRule['resources'][number]): string[] {
-  const wholeGroupText = `all of ${group === '' ? 'core' : group === '*' ? 'any group' : quoteIfNeeded(group)}`
+  const wholeGroupText = `all of ${formatGroupName(group)}`
   return resources.length === 0
     ? [wholeGroupText]
     : resources.map(resource => (resource === '*' ? wholeGroupText : quoteIfNeeded(resource)))
+}
+
+function formatGroupName(group: string): string {
+  if (group === '') return 'core'
+  return group === '*' ? 'any group' : quoteIfNeeded(group)
 }
 
 const LEVEL = `\${1|Metadata,None,Request,RequestResponse|}`

@@ -64,8 +64,12 @@ const formatUrls = (urls: readonly string[]): string =>
 function formatEntry({ group, resources, resourceNames }: GroupResources, version: Minor): string {
   const names = resourceNames.length > 0 ? ` named ${joinShortList(resourceNames, 'or', formatName)}` : ''
   const what = resources.includes('*') ? 'anything' : joinShortList(resources, 'and', formatPattern)
-  const owner = group === '' ? 'core' : isAnyGroup(group, version) ? 'any group' : quoteIfNeeded(group)
-  return `${what} (${owner})${names}`
+  return `${what} (${formatGroupName(group, version)})${names}`
+}
+
+function formatGroupName(group: string, version: Minor): string {
+  if (group === '') return 'core'
+  return isAnyGroup(group, version) ? 'any group' : quoteIfNeeded(group)
 }
 
 function formatPattern(pattern: string): string {

@@ -50,11 +50,7 @@ export function droppedFieldFinding(root: MappingNode, policy: AuditPolicy, path
   const owner = ownerOf(policy, path)
   const suggestion = guessIntendedField(owner, key)
   const effect = describeConsequence(owner, suggestion.field)
-  const advice = suggestion.field
-    ? suggestion.misplaced
-      ? ` "${suggestion.field}" belongs in the rule, not in "resources".`
-      : ` Did you mean "${suggestion.field}"?`
-    : ''
+  const advice = formatAdvice(suggestion)
   const full = [...policy.path, ...path]
   return {
     rule: 'apiserver/unknown-field',
@@ -70,6 +66,11 @@ export function droppedFieldFinding(root: MappingNode, policy: AuditPolicy, path
     },
     fixes: fixesFor(root, policy, owner, full, suggestion),
   }
+}
+
+function formatAdvice({ field, misplaced }: ReturnType<typeof guessIntendedField>): string {
+  if (!field) return ''
+  return misplaced ? ` "${field}" belongs in the rule, not in "resources".` : ` Did you mean "${field}"?`
 }
 
 type Owner =

@@ -32,8 +32,7 @@ export function invalidStageFixes(list: TextList, index: number): FixPlan[] {
 
 /** For an invalid level at `path`: the intended level, or every level as a choice. */
 export function invalidLevelFixes(written: string | Node | undefined, path: Path): FixPlan[] {
-  const node = typeof written === 'string' ? undefined : deref(written)
-  const text = typeof written === 'string' ? written : node?.type === 'scalar' ? node.text : undefined
+  const text = typeof written === 'string' ? written : textOfScalar(written)
   if (text === undefined) return []
   const word = text.trim()
   const suggestion = NOT_RECORDED.has(word.toLowerCase()) ? 'None' : suggestLevelOrStage(word).level
@@ -45,4 +44,9 @@ export function invalidLevelFixes(written: string | Node | undefined, path: Path
   // Reports show only the first fix, so None goes last.
   const choices = [...LEVELS.filter(level => level !== 'None'), 'None']
   return suggestion === undefined ? choices.map(level => set(level, false)) : [set(suggestion, true)]
+}
+
+function textOfScalar(node: Node | undefined): string | undefined {
+  const resolved = deref(node)
+  return resolved?.type === 'scalar' ? resolved.text : undefined
 }

@@ -48,7 +48,7 @@ userGroups: ["system:serviceaccounts:kube-system"]`,
         if (!hasStar(entry)) return
         const path = [...owner.path, list]
         const group = isIdentity(list) && entry !== '*' ? suggestGroupForPattern(entry) : undefined
-        const message = entry === '*' ? 'all' : group ? 'group' : 'pattern'
+        const message = chooseMessage(entry, group)
         const data = { entry, list, what: COMPARED[list], group: group ?? '' }
         report(message, atValue([...path, index]), data, {
           fixes: [
@@ -62,6 +62,11 @@ userGroups: ["system:serviceaccounts:kube-system"]`,
     }
   },
 })
+
+function chooseMessage(entry: string, suggestedGroup: string | undefined) {
+  if (entry === '*') return 'all'
+  return suggestedGroup ? 'group' : 'pattern'
+}
 
 const isIdentity = (list: ListName): list is 'users' | 'userGroups' => list === 'users' || list === 'userGroups'
 

@@ -30,7 +30,8 @@ rules:
   },
   check(policy, { report, memo }) {
     for (const { owner, at, nothingLeft } of memo(findLostOutcomes)) {
-      const message = !nothingLeft ? 'lost' : owner === policy ? 'policy' : 'rule'
+      const ownerKind = owner === policy ? 'policy' : 'rule'
+      const message = nothingLeft ? ownerKind : 'lost'
       report(message, atValue(at), {}, { fixes: [removeOmittedStageFix(owner, 'ResponseComplete', true)] })
     }
   },

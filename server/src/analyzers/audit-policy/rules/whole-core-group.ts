@@ -39,7 +39,8 @@ resources:
     for (const rule of policy.rules) {
       if (rule.incomplete) continue
       const conditions = listAnd(CONDITIONS.filter(name => rule[name].length > 0))
-      const message = rule.level !== 'None' ? 'logged' : conditions === '' ? 'silent' : 'silentFor'
+      const silentMessage = conditions === '' ? 'silent' : 'silentFor'
+      const message = rule.level === 'None' ? silentMessage : 'logged'
       for (const entry of rule.resources) {
         if (!entry.empty) continue
         const changes = [{ op: 'set' as const, path: entry.path, value: { group: '' } }]

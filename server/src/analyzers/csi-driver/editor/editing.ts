@@ -51,12 +51,16 @@ function answer(explanation: ExplanationDraft): string {
   if (!apiServer) return reason().text
   if (published === 'depends') return `depends on ${outcome.dependsOn.join(', ')}`
   if (!published) return `not mounted · ${lifecycleMode ? `mode ${lifecycleMode}` : 'the CSIDriver is rejected'}`
-  const tokens = hasTokens(secrets)
-    ? 'tokens in secrets'
-    : hasTokens(volumeContext)
-      ? 'tokens in volume_context'
-      : 'no tokens'
+  const tokens = describeTokenLocation(secrets, volumeContext)
   return `${tokens} · ${attach?.volumeAttachment ? 'attached' : 'not attached'} · ${lifecycleMode}`
+}
+
+function describeTokenLocation(
+  secrets?: Record<string, PublishValue>,
+  volumeContext?: Record<string, PublishValue>,
+): string {
+  if (hasTokens(secrets)) return 'tokens in secrets'
+  return hasTokens(volumeContext) ? 'tokens in volume_context' : 'no tokens'
 }
 
 const hasTokens = (values: Record<string, PublishValue> = {}): boolean =>

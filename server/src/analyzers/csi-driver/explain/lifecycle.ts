@@ -37,7 +37,8 @@ export interface Attachment {
 export function resolveAttachment(driver: StoredDriver | undefined, facts: MountFacts): Attachment {
   if (facts.volume.inline) return { volumeAttachment: false, controllerPublish: false, why: 'inline' }
   const isRequired = driver?.attachRequired ?? true
-  const why = driver ? (isRequired ? 'required' : 'not-required') : 'no-driver'
+  const requirement = isRequired ? 'required' : 'not-required'
+  const why = driver ? requirement : 'no-driver'
   const publishes = isRequired ? evaluateDriverCapability('PUBLISH_UNPUBLISH_VOLUME', facts) : false
   return { volumeAttachment: isRequired, controllerPublish: publishes, why }
 }

@@ -78,8 +78,8 @@ function tokensOf(driver: StoredDriver | undefined, { volume, versions }: MountF
   const { serviceAccountTokenInSecrets: value } = driver
   const tokens = new Map(driver.tokenRequests.map(request => [request.audience, tokenLifetimeSeconds(request)]))
   if (value === true && versions.kubelet >= READS_IN_SECRETS) return { tokens, way: 'secrets', why: 'in-secrets' }
-  const why = value === true ? 'old-kubelet' : value === false ? 'off' : 'unset'
-  return { tokens, way: 'volume_context', why }
+  if (value === true) return { tokens, way: 'volume_context', why: 'old-kubelet' }
+  return { tokens, way: 'volume_context', why: value === false ? 'off' : 'unset' }
 }
 
 function reasonOf(driver: StoredDriver | undefined): PublishParameters['noTokens'] {

@@ -66,18 +66,18 @@ const podTitle = ({ namespace, name }: Workload): string => `${namespace}/${name
 
 function missingVolume({ volume }: Mount, { workload, volumes, path }: PodStorage): Unresolved {
   const names = volumes.map(({ name }) => name)
-  const near = findNearestWord(volume.name, names)
-  const rest =
-    near !== undefined
-      ? `Did you mean ${quoteIfNeeded(near)}?`
-      : names.length > 0
-        ? `Its volumes: ${formatShortList(names)}.`
-        : 'It has no volumes.'
+  const advice = suggestVolumes(volume.name, names)
   return {
-    problem: () => `${workload.kind} ${podTitle(workload)} has no volume ${quoteIfNeeded(volume.name)}. ${rest}`,
+    problem: () => `${workload.kind} ${podTitle(workload)} has no volume ${quoteIfNeeded(volume.name)}. ${advice}`,
     missing: `volume ${quoteIfNeeded(volume.name)} of ${podTitle(workload)}`,
     at: { object: workload.object, place: atEntry(volumes.length > 0 ? [...path, 'volumes'] : path) },
   }
+}
+
+function suggestVolumes(missingName: string, names: readonly string[]): string {
+  const nearestName = findNearestWord(missingName, names)
+  if (nearestName !== undefined) return `Did you mean ${quoteIfNeeded(nearestName)}?`
+  return names.length > 0 ? `Its volumes: ${formatShortList(names)}.` : 'It has no volumes.'
 }
 
 /** Values in the request override those in the files. */

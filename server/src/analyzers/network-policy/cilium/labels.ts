@@ -62,12 +62,10 @@ export function splitEndpointSelector(written: LabelSelector): EndpointSelector 
   }
 }
 
-const namespaceKeyOf = (key: string): string | undefined =>
-  key === NAMESPACE_KEY
-    ? NAMESPACE_NAME_LABEL
-    : key.startsWith(NAMESPACE_LABELS)
-      ? key.slice(NAMESPACE_LABELS.length)
-      : undefined
+function namespaceKeyOf(key: string): string | undefined {
+  if (key === NAMESPACE_KEY) return NAMESPACE_NAME_LABEL
+  return key.startsWith(NAMESPACE_LABELS) ? key.slice(NAMESPACE_LABELS.length) : undefined
+}
 
 /** Evaluates a requirement on the cluster name label. The label always exists, but its value is unknown. */
 function matchClusterName({ operator, values }: SelectorRequirement): Truth {

@@ -52,7 +52,7 @@ const ruleHints = (rule: NetworkPolicyRule): Hint[] =>
 
 /** Returns the hints for a rule whose peer list or port list is empty or missing, and so matches everything. */
 function listHints(rule: NetworkPolicyRule): Hint[] {
-  const { direction, path, peers, peersGiven, ports, portsGiven } = rule
+  const { direction, peers, peersGiven, ports, portsGiven } = rule
   const anyPeer = ANY_PEER[direction]
   if (peers.length > 0 && ports.length > 0) return []
   if (peers.length > 0) return [{ at: atList(portsPath(rule), portsGiven, peersPath(rule)), ...ANY_PORT }]
@@ -63,8 +63,13 @@ function listHints(rule: NetworkPolicyRule): Hint[] {
       { at: atValue(portsPath(rule)), ...ANY_PORT },
     ]
   }
-  const at = atValue(peersGiven ? peersPath(rule) : portsGiven ? portsPath(rule) : path)
+  const at = atValue(pathOfGivenListOrRule(rule))
   return [{ at, label: `${anyPeer.label}, ${ANY_PORT.label}`, tooltip: `${anyPeer.tooltip} ${ANY_PORT.tooltip}` }]
+}
+
+function pathOfGivenListOrRule(rule: NetworkPolicyRule) {
+  if (rule.peersGiven) return peersPath(rule)
+  return rule.portsGiven ? portsPath(rule) : rule.path
 }
 
 const portsPath = ({ path }: NetworkPolicyRule) => [...path, 'ports']

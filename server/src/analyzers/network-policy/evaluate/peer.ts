@@ -52,13 +52,15 @@ function matchList({ peers, open }: NetworkPolicyRule, end: Endpoint, context: P
 
 /** The only function that decides whether a peer matches an endpoint. */
 export function matchPeer(peer: Peer, end: Endpoint, context: PeerContext): Truth {
-  const { ipBlock, target, when } = peer
-  const matches = target
-    ? matchTarget(target, end, context)
-    : ipBlock
-      ? matchNetwork(ipBlock, end, context)
-      : matchPods(peer, end, context)
+  const { when } = peer
+  const matches = matchPeerByType(peer, end, context)
   return when === undefined || matches === false ? matches : allHold([matches, when])
+}
+
+function matchPeerByType(peer: Peer, end: Endpoint, context: PeerContext): Truth {
+  if (peer.target) return matchTarget(peer.target, end, context)
+  if (peer.ipBlock) return matchNetwork(peer.ipBlock, end, context)
+  return matchPods(peer, end, context)
 }
 
 /**

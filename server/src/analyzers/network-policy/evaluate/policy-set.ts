@@ -42,10 +42,10 @@ const NO_MATCHES: Matches = { key: '', reasons: [] }
 export type Matcher = (peer: NumberedEndpoint) => Matches
 
 export function createPolicyMatcher(selected: SelectedPolicy, side: TrafficSide, namespace: string): Matcher {
-  const { policy, isTemplate } = selected.indexed
+  const { policy } = selected.indexed
   const context = createPeerContext(selected, namespace)
   const rules = rulesForDirection(policy, directionOfSide(side))
-  const actions: Action[] = !isTemplate || !policy.open ? [] : policy.extension ? ['Accept', 'Deny'] : ['Accept']
+  const actions = listTemplatedActions(selected)
   const added = actions.map((action): Reason => ({ ...selected, rule: undefined, action, matches: [FILLED_IN] }))
   const distinct = new Map<string, Matches>()
   return cacheByEndpoint(({ end }) => {
@@ -62,6 +62,12 @@ export function createPolicyMatcher(selected: SelectedPolicy, side: TrafficSide,
     const key = reasons.map(({ rule, matches }) => `${rule && rules.indexOf(rule)}${keyOfTruth(matches)}`).join()
     return getOrAdd(distinct, key, { key: `${distinct.size}`, reasons })
   })
+}
+
+/** Lists the actions of the rules that a template may add to the policy. */
+function listTemplatedActions({ indexed: { policy, isTemplate } }: SelectedPolicy): Action[] {
+  if (!isTemplate || !policy.open) return []
+  return policy.extension ? ['Accept', 'Deny'] : ['Accept']
 }
 
 /** Combines the matchers, one per policy, into a `PolicySet` that caches decisions by the set of matching rules. */

@@ -43,43 +43,58 @@ export function evaluateAnyPort(
   adjustPod?: AdjustPod,
 ): EvaluatedConnection {
   const { end, service } = resolveDestination(asked, cluster)
-  const ofProtocol = EVERY_PORT.filter(({ protocol }) => protocol === (asked.protocol ?? protocol))
+  const protocolPorts = EVERY_PORT.filter(({ protocol }) => protocol === (asked.protocol ?? protocol))
   const servicePorts = isApiServer(end) ? apiServerPorts(cluster) : service?.ports
-  const declared = intersectPorts(ofProtocol, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
+  const declared = intersectPorts(protocolPorts, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
   const resolveAt = (protocol: Required<Connection>['protocol'], port: number) =>
     resolveEndpoints({ ...asked, protocol, port }, cluster, adjustPod)
-  const at = ({ protocol, first }: PortRange<unknown>) =>
+  const evaluateAt = ({ protocol, first }: PortRange<unknown>) =>
     evaluateResolvedConnection(resolveAt(protocol, first), evaluator, cluster)
   // A Service only forwards its own ports, each to another port of the pods.
   const isForwarded = servicePorts !== undefined && declared.length > 0
-  const candidates = isForwarded ? declared : ofProtocol
-  const decided = isForwarded ? decideEach(declared, at) : decideAll(resolveAt('TCP', 0), ofProtocol, evaluator)
-  const { allowed, uncertain, halfOpen, isUniform } = decided
-  const exampleCandidates = [allowed, uncertain, halfOpen, candidates].find(set => set.length > 0) ?? candidates
-  const example = (intersectPorts(declared, exampleCandidates)[0] ?? exampleCandidates[0]) as PortRange<unknown>
-  const evaluated = at(example)
-  const shown = allowed.length > 0 ? allowed : uncertain.length > 0 ? uncertain : candidates
-  const examplePortText = formatPortRanges([{ ...example, last: example.first }])
-  const shownPortsText = formatPortRanges(shown)
-  const isRepresentative = shownPortsText === examplePortText || (isUniform && evaluated.outcome.allowed !== 'depends')
-  const isOpen = allowed.length === 0 && uncertain.length > 0
-  const notes = isOpen
-    ? [
-        ...(isRepresentative
-          ? []
-          : [`The answer is also open for ${hasEveryPort(shown) ? 'all other ports' : shownPortsText}`]),
-        ...(subtractPorts(candidates, shown).length > 0 ? ['Other ports are denied'] : []),
-      ]
-    : uncertain.length > 0
-      ? [`The answer is open for ${formatPortRanges(uncertain)}`]
-      : []
-  if (!isOpen && allowed.length === 0 && !hasEveryPort(shown)) notes.push(`The answer is for ${shownPortsText}`)
-  if (!isOpen && !isRepresentative) notes.push(`The reason is for ${examplePortText}, as an example`)
-  return {
-    ...evaluated,
-    outcome: { ...evaluated.outcome, ports: joinPortRanges(allowed) },
-    ports: { words: isOpen ? examplePortText : shownPortsText, notes },
+  const candidates = isForwarded ? declared : protocolPorts
+  const decided = isForwarded
+    ? decideEach(declared, evaluateAt)
+    : decideAll(resolveAt('TCP', 0), protocolPorts, evaluator)
+  const example = pickExamplePort(decided, candidates, declared)
+  const evaluated = evaluateAt(example)
+  const ports = describePorts(decided, candidates, example, evaluated)
+  return { ...evaluated, outcome: { ...evaluated.outcome, ports: joinPortRanges(decided.allowed) }, ports }
+}
+
+/** Picks the range whose first port is explained: from the most permissive class of ports, and declared if possible. */
+function pickExamplePort(
+  { allowed, uncertain, halfOpen }: Decided,
+  candidates: Ports,
+  declared: Ports,
+): PortRange<unknown> {
+  const preferred = [allowed, uncertain, halfOpen].find(set => set.length > 0) ?? candidates
+  return (intersectPorts(declared, preferred)[0] ?? preferred[0]) as PortRange<unknown>
+}
+
+/** Names the ports that the answer is about, with notes about the ports that the example does not represent. */
+function describePorts(
+  { allowed, uncertain, isUniform }: Decided,
+  candidates: Ports,
+  example: PortRange<unknown>,
+  { outcome }: EvaluatedConnection,
+): { words: string; notes: string[] } {
+  const shown = [allowed, uncertain].find(set => set.length > 0) ?? candidates
+  const exampleText = formatPortRanges([{ ...example, last: example.first }])
+  const shownText = formatPortRanges(shown)
+  const isRepresentative = shownText === exampleText || (isUniform && outcome.allowed !== 'depends')
+  const isAnswerOpen = allowed.length === 0 && uncertain.length > 0
+  const notes: string[] = []
+  if (isAnswerOpen) {
+    if (!isRepresentative)
+      notes.push(`The answer is also open for ${hasEveryPort(shown) ? 'all other ports' : shownText}`)
+    if (subtractPorts(candidates, shown).length > 0) notes.push('Other ports are denied')
+    return { words: exampleText, notes }
   }
+  if (uncertain.length > 0) notes.push(`The answer is open for ${formatPortRanges(uncertain)}`)
+  if (allowed.length === 0 && !hasEveryPort(shown)) notes.push(`The answer is for ${shownText}`)
+  if (!isRepresentative) notes.push(`The reason is for ${exampleText}, as an example`)
+  return { words: shownText, notes }
 }
 
 /** Converts single ports to a port set. Each port gets a distinct reason, so that adjacent ports are not merged. */
@@ -95,8 +110,8 @@ const toSet = (ports: readonly { protocol: string; port: number }[]): Ports =>
     ),
   )
 
-function decideEach(ports: Ports, at: (port: PortRange<unknown>) => EvaluatedConnection): Decided {
-  const answers = ports.map(port => at(port).outcome.allowed)
+function decideEach(ports: Ports, evaluateAt: (port: PortRange<unknown>) => EvaluatedConnection): Decided {
+  const answers = ports.map(port => evaluateAt(port).outcome.allowed)
   const where = (answer: boolean | 'depends') => ports.filter((_, i) => answers[i] === answer)
   return { allowed: where(true), uncertain: where('depends'), halfOpen: [], isUniform: false }
 }

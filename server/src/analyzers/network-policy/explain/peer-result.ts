@@ -27,14 +27,16 @@ type Cause = Pick<PeerResult, 'at' | 'cause'>
 
 /** Matches a peer against an endpoint, and finds the part of the peer that causes the result. */
 export function explainPeerMatch(peer: Peer, end: Endpoint, context: PeerContext): PeerResult {
-  const { ipBlock, target } = peer
+  const { ipBlock } = peer
   const matches = matchPeer(peer, end, context)
-  const cause = target
-    ? targetCause(peer, target, end, context)
-    : ipBlock
-      ? blockCause(ipBlock, matches !== false, end, context)
-      : selectorCause(peer, matches !== false, end, context)
+  const cause = findPeerCause(peer, matches !== false, end, context)
   return { peer, matches, onPodIp: ipBlock !== undefined && end.type === 'pod' && context.api !== 'admin', ...cause }
+}
+
+function findPeerCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: PeerContext) {
+  if (peer.target) return targetCause(peer, peer.target, end, context)
+  if (peer.ipBlock) return blockCause(peer.ipBlock, mayMatch, end, context)
+  return selectorCause(peer, mayMatch, end, context)
 }
 
 function targetCause(peer: Peer, peerTarget: PeerTarget, end: Endpoint, context: PeerContext): Cause {

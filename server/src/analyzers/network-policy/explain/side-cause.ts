@@ -29,38 +29,50 @@ export function findSideCause(decision: SideDecision, port: Port, policies: read
   return { ...byRules, ...(verdict === 'denied' && { conditions: gaps }) }
 }
 
-/**
- * Finds the deciding deny rule or admin rule. For the verdict "depends", it returns such a rule that matches
- * conditionally, preferably one that matches as written.
- */
+/** Finds the deny rule or admin rule that decides, or may decide, about the port. */
 function findRuling(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause | undefined {
-  const { mayAllow, mayDeny } = decision.byPolicies
-  const [allowing = [], denying = []] = [mayAllow, mayDeny].map(ports => reasonsAtPort(ports, port).filter(isRuling))
   const verdict = verdictAtPort(decision, port)
-  if (verdict === 'depends' && verdictAtPort(decision.byPolicies, port) === 'depends') {
-    const open = [...denying, ...allowing].filter(candidateReason => hasConditions(truthOfReason(candidateReason)))
-    const reason = open.find(candidateReason => holdsAsWritten(truthOfReason(candidateReason))) ?? open[0]
-    if (!reason) return undefined
-    const likely = denying.includes(reason) ? 'denied' : 'allowed'
-    return {
-      why: 'policies',
-      conditions: truthOfReason(reason) as readonly Condition[],
-      likely,
-      ruling: findRuleOfReason(reason, policies),
-    }
+  const dependsOnRules = verdict === 'depends' && verdictAtPort(decision.byPolicies, port) === 'depends'
+  if (dependsOnRules) return findConditionalRuling(decision, port, policies)
+  return findCertainRuling(decision, port, policies, verdict === 'allowed' ? 'allowed' : 'denied')
+}
+
+/** Finds a deny rule or admin rule that matches conditionally, preferably a rule that matches as written. */
+function findConditionalRuling(
+  { byPolicies }: SideDecision,
+  port: Port,
+  policies: readonly PolicyResult[],
+): Cause | undefined {
+  const allowing = reasonsAtPort(byPolicies.mayAllow, port).filter(isRuling)
+  const denying = reasonsAtPort(byPolicies.mayDeny, port).filter(isRuling)
+  const conditional = [...denying, ...allowing].filter(reason => hasConditions(truthOfReason(reason)))
+  const deciding = conditional.find(reason => holdsAsWritten(truthOfReason(reason))) ?? conditional[0]
+  if (!deciding) return undefined
+  return {
+    why: 'policies',
+    conditions: truthOfReason(deciding) as readonly Condition[],
+    likely: denying.includes(deciding) ? 'denied' : 'allowed',
+    ruling: findRuleOfReason(deciding, policies),
   }
-  const likely = verdict === 'allowed' ? verdict : 'denied'
+}
+
+/** Finds a deny rule or admin rule that matches unconditionally and leads to the verdict `likely`. */
+function findCertainRuling(
+  decision: SideDecision,
+  port: Port,
+  policies: readonly PolicyResult[],
+  likely: 'allowed' | 'denied',
+): Cause | undefined {
   // Unlike `byPolicies`, `decision` has the reasons per location of the peer, in which a rule for that location matches
   // unconditionally.
-  const reasons = reasonsAtPort(verdict === 'allowed' ? decision.mayAllow : decision.mayDeny, port)
-  const reason = reasons.find(
-    candidateReason =>
-      isRuling(candidateReason) && candidateReason.action !== 'Pass' && truthOfReason(candidateReason) === true,
+  const reasons = reasonsAtPort(likely === 'allowed' ? decision.mayAllow : decision.mayDeny, port)
+  const deciding = reasons.find(
+    reason => isRuling(reason) && reason.action !== 'Pass' && truthOfReason(reason) === true,
   )
-  const isOtherwiseIsolated = reason?.indexed.api === 'cilium' && reasons.some(({ action }) => action === 'Isolate')
-  return reason && !isOtherwiseIsolated
-    ? { why: 'policies', conditions: [], likely, ruling: findRuleOfReason(reason, policies) }
-    : undefined
+  if (!deciding) return undefined
+  const isOtherwiseIsolated = deciding.indexed.api === 'cilium' && reasons.some(({ action }) => action === 'Isolate')
+  if (isOtherwiseIsolated) return undefined
+  return { why: 'policies', conditions: [], likely, ruling: findRuleOfReason(deciding, policies) }
 }
 
 function findAdditive(decision: SideDecision, port: Port, allPolicies: readonly PolicyResult[]): Cause {

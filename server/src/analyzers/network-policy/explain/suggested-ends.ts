@@ -32,38 +32,64 @@ export function suggestConnections(
   cluster: ManifestCluster,
   places: PolicyPlaces,
 ): SuggestedConnection[] {
-  const ofPolicies = places.namespaces
   const ends = [connection.from, connection.to]
-    .map(end => asService(end, cluster, ofPolicies))
+    .map(end => asService(end, cluster, places.namespaces))
     .map(end => asNamespace(end, cluster, places))
-  const areFilesPlaced = cluster.namespace === FILES_NAMESPACE && !hasObjects(FILES_NAMESPACE, cluster, ofPolicies)
-  const known = ends.map(
+  const namespacesByEnd = listCandidateNamespaces(ends, connection.from, cluster, places)
+  const alternatives = new Set(namespacesByEnd.filter(isAmbiguous).flat())
+  const preferredNamespaces = alternatives.size > 0 ? [...alternatives] : ['']
+  return preferredNamespaces.map(preferred => {
+    const placedEnds = ends.map((end, i) => placeEnd(end, namespacesByEnd[i] ?? [], preferred))
+    return buildSuggestion(connection, placedEnds, namespacesByEnd)
+  })
+}
+
+/** The candidate namespaces of the source and of the destination. */
+type NamespacesByEnd = readonly (readonly string[])[]
+
+/**
+ * Lists the namespaces that each end can be in. An unknown end is in the default namespace, unless there is none and
+ * the objects name their own namespaces. Then it can be next to the opposite end, next to any policy, or elsewhere.
+ */
+function listCandidateNamespaces(
+  ends: readonly End[],
+  source: End,
+  cluster: ManifestCluster,
+  places: PolicyPlaces,
+): NamespacesByEnd {
+  const areFilesPlaced =
+    cluster.namespace === FILES_NAMESPACE && !hasObjects(FILES_NAMESPACE, cluster, places.namespaces)
+  const knownByEnd = ends.map(
     end =>
-      findNamespacesBySource(end, connection.from, cluster) ??
+      findNamespacesBySource(end, source, cluster) ??
       findKnownNamespaces(end, cluster) ??
       (areFilesPlaced ? findNamespacesByLabels(end, cluster, places) : undefined),
   )
-  const anywhere = areFilesPlaced ? [...known.flatMap(homes => homes ?? []), ...ofPolicies, FILES_NAMESPACE] : []
-  const homes = known.map(
-    knownNamespaces => knownNamespaces ?? (areFilesPlaced ? [...new Set(anywhere)] : [cluster.namespace]),
-  )
-  const open = new Set(homes.flatMap(namespaces => (isAmbiguous(namespaces) ? namespaces : [])))
-  return (open.size > 0 ? [...open] : ['']).map(namespace => {
-    const placed = ends.map((end, i): End => {
-      const endNamespaces = homes[i] ?? []
-      return endNamespaces.length === 0
-        ? end
-        : { ...end, namespace: endNamespaces.includes(namespace) ? namespace : (endNamespaces[0] ?? '') }
-    })
-    const [from = connection.from, to = connection.to] = placed
-    return {
-      connection: { ...connection, from, to },
-      condition: formatCandidates(placed.filter((_, i) => isAmbiguous(homes[i]))),
-      assumptions: [connection.from, connection.to].flatMap((written, i) =>
-        isAmbiguous(homes[i]) ? [] : (describeReading(written, placed[i] ?? written) ?? []),
-      ),
-    }
-  })
+  if (!areFilesPlaced) return knownByEnd.map(namespaces => namespaces ?? [cluster.namespace])
+  const fallbacks = [...knownByEnd.flatMap(namespaces => namespaces ?? []), ...places.namespaces, FILES_NAMESPACE]
+  return knownByEnd.map(namespaces => namespaces ?? [...new Set(fallbacks)])
+}
+
+/** Puts an end into the preferred namespace if that is a candidate, or else into its first candidate. */
+function placeEnd(end: End, candidates: readonly string[], preferred: string): End {
+  if (candidates.length === 0) return end
+  return { ...end, namespace: candidates.includes(preferred) ? preferred : (candidates[0] ?? '') }
+}
+
+/** States the namespace of an ambiguous end as a condition, and the reading of an unambiguous end as an assumption. */
+function buildSuggestion(
+  connection: Connection,
+  placedEnds: readonly End[],
+  namespacesByEnd: NamespacesByEnd,
+): SuggestedConnection {
+  const [from = connection.from, to = connection.to] = placedEnds
+  return {
+    connection: { ...connection, from, to },
+    condition: formatCandidates(placedEnds.filter((_, i) => isAmbiguous(namespacesByEnd[i]))),
+    assumptions: [connection.from, connection.to].flatMap((written, i) =>
+      isAmbiguous(namespacesByEnd[i]) ? [] : (describeReading(written, placedEnds[i] ?? written) ?? []),
+    ),
+  }
 }
 
 function describeReading(written: End, placed: End): string | undefined {

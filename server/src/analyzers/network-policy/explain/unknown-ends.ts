@@ -46,7 +46,7 @@ export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEn
 function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): UnknownName[] {
   // An end with labels needs no workload, because policies only match labels.
   if ('ip' in end || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
-  const written = 'service' in end ? end.service : 'workload' in end ? end.workload.name : end.podName
+  const written = writtenNameOf(end)
   const isService = 'service' in end || (end.namespace === undefined && written.includes('.'))
   const [name = '', namespace = end.namespace] = isService ? written.split('.') : [written]
   const services = 'workload' in end ? [] : cluster.services
@@ -62,4 +62,9 @@ function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): Unk
   if (!ofKind) return [unknown]
   const withKind = (kind: string) => formatNamespacedName(endpoint.namespace, `${kind}/${name}`)
   return [{ title: withKind(end.workload.kind), suggestion: withKind(ofKind.kind), meant: ofKind, isMistake: true }]
+}
+
+function writtenNameOf(end: { service: string } | { workload: { name: string } } | { podName: string }): string {
+  if ('service' in end) return end.service
+  return 'workload' in end ? end.workload.name : end.podName
 }

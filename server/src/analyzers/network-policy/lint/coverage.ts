@@ -50,10 +50,15 @@ export function findUnprotectedNamespace(
   const coverage = namespaceCoverage(name, known)
   const leading = firstBy(
     coverage.Ingress.filter(workload => needsPolicy(workload, 'Ingress')),
-    workload =>
-      `${listSensitivePorts(workload).length > 0 ? 0 : canListen(workload) ? 1 : 2} ${workload.object.uri} ${workload.name}`,
+    workload => `${rankByExposure(workload)} ${workload.object.uri} ${workload.name}`,
   )
   return leading && { coverage, leading }
+}
+
+/** Returns a sort key that puts the workloads first that need an ingress policy most. */
+function rankByExposure(workload: Workload): number {
+  if (listSensitivePorts(workload).length > 0) return 0
+  return canListen(workload) ? 1 : 2
 }
 
 const firstBy = <T>(items: readonly T[], rank: (item: T) => string): T | undefined =>

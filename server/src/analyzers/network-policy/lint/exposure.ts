@@ -60,7 +60,8 @@ function audienceOf({ peers }: NetworkPolicyRule, isOpenToInternet: boolean, isO
     peers.find(candidatePeer => isOpenToCluster && isEveryPod(candidatePeer))
   if (peer) return { peer, audience: peer.ipBlock ? 'internet' : 'cluster' } as const
   if (peers.length > 0 || !(isOpenToInternet || isOpenToCluster)) return undefined
-  return { peer, audience: !isOpenToCluster ? 'internet' : isOpenToInternet ? 'everyone' : 'cluster' } as const
+  if (!isOpenToCluster) return { peer, audience: 'internet' } as const
+  return { peer, audience: isOpenToInternet ? 'everyone' : 'cluster' } as const
 }
 
 /**

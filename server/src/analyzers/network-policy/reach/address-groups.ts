@@ -1,3 +1,4 @@
+import { compareAscending } from '../../../base/compare.ts'
 import { type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
 import type { AddressEndpoint } from '../evaluate/endpoint.ts'
 import { parseIpBlock } from '../evaluate/peer.ts'
@@ -124,7 +125,7 @@ function* splitAddressSpace(
   const marks = parts.flatMap(({ rule, ranges }) =>
     ranges.filter(range => range.family === family).flatMap(marksOf(rule)),
   )
-  marks.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
+  marks.sort((a, b) => compareAscending(a.at, b.at))
   const open = new Map<number, number>()
   const end = EVERY_ADDRESS.find(range => range.family === family)?.last ?? 0n
   let first = 0n

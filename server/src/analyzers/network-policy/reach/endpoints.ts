@@ -1,3 +1,4 @@
+import { compareAscending } from '../../../base/compare.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { Workload } from '../../../cluster/workload.ts'
@@ -25,9 +26,7 @@ export function listReachEndpoints(cluster: ManifestCluster, { isIn }: Pick<Reac
 }
 
 const byName = (a: Workload, b: Workload): number =>
-  compare(a.namespace, b.namespace) || compare(a.name, b.name) || compare(a.kind, b.kind)
-
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+  compareAscending(a.namespace, b.namespace) || compareAscending(a.name, b.name) || compareAscending(a.kind, b.kind)
 
 /** A pod with a namespace and labels that are not in the files. */
 export const OTHER_POD: PodEndpoint = {

@@ -39,78 +39,114 @@ export interface Sides extends Pick<ReachDraft, 'policies' | 'rules'> {
  * them by index.
  */
 export function createSideTable(): Sides {
-  const [policies, rules]: [Sides['policies'], Sides['rules']] = [[], []]
-  const ruleNumbers = new Map<NetworkPolicyRule | undefined, number>()
-  let hasBlocks = false
-  const policyNumber = memoize(
-    ({ title, object, policy }: IndexedPolicy) =>
-      policies.push({ title, ...(policy.extension && { kind: object.kind ?? '' }), object, at: atValue(policy.path) }) -
-      1,
-  )
-  const listsFor = (direction: TrafficSide) =>
-    memoize((selected: readonly SelectedPolicy[]) =>
-      selected.flatMap(({ indexed, selects, isolates }) => {
-        if (!holdsAsWritten(selects)) return []
-        const policy = policyNumber(indexed)
-        for (const rule of rulesForDirection(indexed.policy, directionOfSide(direction))) {
-          if (ruleNumbers.has(rule)) break
-          hasBlocks ||=
-            indexed.api !== 'cilium' &&
-            rule.peers.some(({ ipBlock }) => ipBlock && !(indexed.api === 'admin' && hasAllIpv4(ipBlock)))
-          if (actionOfRule(rule) !== 'Accept') continue
-          ruleNumbers.set(rule, rules.push({ policy, direction, index: rule.index, at: atEntry(rule.path) }) - 1)
-        }
-        return isolates ? [policy] : []
-      }),
-    )
-  const lists = { egress: listsFor('egress'), ingress: listsFor('ingress') }
-  const numberPolicies: Sides['numberPolicies'] = (side, selected) => lists[side](selected)
-  const distinct = new Map<string, NumberedSide>()
-  const intern = (side: Omit<NumberedSide, 'number'>): NumberedSide => {
-    const { result, ports, decision, unnamed } = side
-    const open = result.dependsOn && [decision.mayAllow, decision.mayDeny].map(set => toReachPorts(set, () => []))
-    return getOrAdd(distinct, JSON.stringify([result, ports, open]), {
-      number: distinct.size,
-      result,
-      ports,
-      decision,
-      unnamed,
-    })
+  const tables: Tables = {
+    policies: [],
+    rules: [],
+    policyNumbers: new Map(),
+    ruleNumbers: new Map(),
+    internedSides: new Map(),
+    hasBlocks: false,
   }
-  const numberFor = (side: TrafficSide) =>
-    memoize((decision: SideDecision) => {
-      const isolating = numberPolicies(side, decision.byPolicies.policies)
-      const why = whyOf(decision)
-      const isOpen = why === 'host-network' || decision.engine !== undefined
-      const allowed = isOpen ? [] : allowedPortsAsWritten(decision)
-      const canDeny = decision.byPolicies.policies.some(({ indexed }) => indexed.policy.extension)
-      const denials = isOpen || !canDeny ? [] : listDenialReasons(decision, allowed)
-      const denying = denials.flatMap(({ action, indexed }) => (action === 'Deny' ? policyNumber(indexed) : []))
-      const isIsolating = denials.some(({ action }) => action === 'Isolate')
-      const ports = unionOfPorts(
-        allowed.map(range => ({
-          ...range,
-          reasons: range.reasons.flatMap(({ rule }) => ruleNumbers.get(rule) ?? []).sort((a, b) => a - b),
-        })),
-      )
-      const dependsOn = describeSideDependency(decision)
-      const result: ReachSide = {
-        allowed: isOpen ? 'depends' : classifyPortCoverage(ports),
-        why,
-        policies: denying.length === 0 ? isolating : [...new Set([...denying, ...(isIsolating ? isolating : [])])],
-      }
-      const brief: ReachSide = { allowed: dependsOn ? 'depends' : result.allowed, why, policies: [] }
-      const unnamed = intern({ result: brief, ports: [], decision })
-      return intern({ result: dependsOn ? { ...result, dependsOn } : result, ports, decision, unnamed })
-    })
-  const numbered = { egress: numberFor('egress'), ingress: numberFor('ingress') }
+  const bySide = { egress: createCachedNumbering(tables, 'egress'), ingress: createCachedNumbering(tables, 'ingress') }
   return {
-    policies,
-    rules,
-    numberPolicies,
-    numberSide: (side, decision) => numbered[side](decision),
-    hasBlocks: () => hasBlocks,
+    policies: tables.policies,
+    rules: tables.rules,
+    numberPolicies: (side, selected) => bySide[side].numberPolicies(selected),
+    numberSide: (side, decision) => bySide[side].numberSide(decision),
+    hasBlocks: () => tables.hasBlocks,
   }
+}
+
+/** The state behind `Sides`, which grows as decisions are numbered. */
+interface Tables extends Pick<Sides, 'policies' | 'rules'> {
+  policyNumbers: Map<IndexedPolicy, number>
+  ruleNumbers: Map<NetworkPolicyRule | undefined, number>
+  internedSides: Map<string, NumberedSide>
+  hasBlocks: boolean
+}
+
+function createCachedNumbering(tables: Tables, side: TrafficSide) {
+  const numberPolicies = memoize((selected: readonly SelectedPolicy[]) => addSelectingPolicies(tables, side, selected))
+  const numberSide = memoize((decision: SideDecision) =>
+    numberDecision(tables, decision, numberPolicies(decision.byPolicies.policies)),
+  )
+  return { numberPolicies, numberSide }
+}
+
+/** Adds the policies that select a pod as written, with their rules. Returns the indexes of the isolating policies. */
+function addSelectingPolicies(tables: Tables, side: TrafficSide, selected: readonly SelectedPolicy[]): number[] {
+  return selected.flatMap(({ indexed, selects, isolates }) => {
+    if (!holdsAsWritten(selects)) return []
+    const policyNumber = numberPolicy(tables, indexed)
+    addAllowRules(tables, side, indexed, policyNumber)
+    return isolates ? [policyNumber] : []
+  })
+}
+
+/** Returns the index of a policy in the table, and adds the policy on first use. */
+function numberPolicy({ policies, policyNumbers }: Tables, indexed: IndexedPolicy): number {
+  const knownNumber = policyNumbers.get(indexed)
+  if (knownNumber !== undefined) return knownNumber
+  const { title, object, policy } = indexed
+  const newNumber = policies.length
+  policies.push({ title, ...(policy.extension && { kind: object.kind ?? '' }), object, at: atValue(policy.path) })
+  policyNumbers.set(indexed, newNumber)
+  return newNumber
+}
+
+/** Adds a policy's allow rules for one direction unless they are already in the table, and updates `hasBlocks`. */
+function addAllowRules(tables: Tables, direction: TrafficSide, indexed: IndexedPolicy, policyNumber: number): void {
+  const { rules, ruleNumbers } = tables
+  for (const rule of rulesForDirection(indexed.policy, directionOfSide(direction))) {
+    if (ruleNumbers.has(rule)) return
+    tables.hasBlocks ||= dependsOnPodAddress(rule, indexed)
+    if (actionOfRule(rule) !== 'Accept') continue
+    ruleNumbers.set(rule, rules.length)
+    rules.push({ policy: policyNumber, direction, index: rule.index, at: atEntry(rule.path) })
+  }
+}
+
+const dependsOnPodAddress = ({ peers }: NetworkPolicyRule, { api }: IndexedPolicy): boolean =>
+  api !== 'cilium' && peers.some(({ ipBlock }) => ipBlock && !(api === 'admin' && hasAllIpv4(ipBlock)))
+
+/** Converts a decision to its interned form. `isolating` has the indexes of the policies that isolate the pod. */
+function numberDecision(tables: Tables, decision: SideDecision, isolating: number[]): NumberedSide {
+  const why = whyOf(decision)
+  const isUndecidable = why === 'host-network' || decision.engine !== undefined
+  const allowed = isUndecidable ? [] : allowedPortsAsWritten(decision)
+  const canDeny = decision.byPolicies.policies.some(({ indexed }) => indexed.policy.extension)
+  const denials = isUndecidable || !canDeny ? [] : listDenialReasons(decision, allowed)
+  const policies = numberRestrictingPolicies(tables, denials, isolating)
+  const ports = numberAllowingRules(tables, allowed)
+  const dependsOn = describeSideDependency(decision)
+  const result: ReachSide = { allowed: isUndecidable ? 'depends' : classifyPortCoverage(ports), why, policies }
+  const brief: ReachSide = { allowed: dependsOn ? 'depends' : result.allowed, why, policies: [] }
+  const unnamed = internSide(tables, { result: brief, ports: [], decision })
+  return internSide(tables, { result: dependsOn ? { ...result, dependsOn } : result, ports, decision, unnamed })
+}
+
+/** Returns the indexes of the policies that deny ports, either with a deny rule or by isolating the pod. */
+function numberRestrictingPolicies(tables: Tables, denials: readonly Reason[], isolating: number[]): number[] {
+  const denying = denials.flatMap(({ action, indexed }) => (action === 'Deny' ? numberPolicy(tables, indexed) : []))
+  if (denying.length === 0) return isolating
+  const isIsolating = denials.some(({ action }) => action === 'Isolate')
+  return [...new Set([...denying, ...(isIsolating ? isolating : [])])]
+}
+
+const numberAllowingRules = ({ ruleNumbers }: Tables, allowed: PortSet<Reason>): PortSet<number> =>
+  unionOfPorts(
+    allowed.map(range => ({
+      ...range,
+      reasons: range.reasons.flatMap(({ rule }) => ruleNumbers.get(rule) ?? []).sort((a, b) => a - b),
+    })),
+  )
+
+function internSide({ internedSides }: Tables, side: Omit<NumberedSide, 'number'>): NumberedSide {
+  const { result, ports, decision, unnamed } = side
+  const possiblePorts =
+    result.dependsOn && [decision.mayAllow, decision.mayDeny].map(set => toReachPorts(set, () => []))
+  const key = JSON.stringify([result, ports, possiblePorts])
+  return getOrAdd(internedSides, key, { number: internedSides.size, result, ports, decision, unnamed })
 }
 
 function whyOf(decision: SideDecision): ReachSide['why'] {
@@ -163,8 +199,10 @@ export function describeSideDependency(decision: SideDecision): string | undefin
   return (conditions ?? gaps)[0]?.on
 }
 
-export const classifyPortCoverage = (ports: PortSet<unknown>): 'all' | 'some' | 'none' =>
-  ports.length === 0 ? 'none' : hasEveryPort(ports) ? 'all' : 'some'
+export function classifyPortCoverage(ports: PortSet<unknown>): 'all' | 'some' | 'none' {
+  if (ports.length === 0) return 'none'
+  return hasEveryPort(ports) ? 'all' : 'some'
+}
 
 export const toReachPorts = <Reason>(
   set: PortSet<Reason>,

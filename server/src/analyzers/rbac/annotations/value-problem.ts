@@ -47,10 +47,15 @@ function integerProblem(text: string, { least, most }: Of<'integer'>): ValueProb
   const value = Number(text)
   const isRight = isNumber && value >= (least ?? value) && value <= (most ?? value)
   if (isRight) return undefined
-  const range = most === undefined ? (least === undefined ? '' : ` of at least ${least}`) : ` from ${least} to ${most}`
+  const range = formatRangeSuffix(least, most)
   const inner = /^\s*([-+]?\d{1,15})\s*s?\s*$/.exec(text)?.[1]
   const better = !isNumber && inner !== undefined && !integerProblem(inner, { type: 'integer', least, most })
   return { takes: `a whole number${range}`, ...(better && { better: inner }) }
+}
+
+function formatRangeSuffix(least: number | undefined, most: number | undefined): string {
+  if (most !== undefined) return ` from ${least} to ${most}`
+  return least === undefined ? '' : ` of at least ${least}`
 }
 
 function listProblem(text: string, { of, separator, gone = {} }: Of<'list'>): ValueProblem | undefined {

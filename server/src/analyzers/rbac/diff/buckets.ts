@@ -102,33 +102,50 @@ interface Writer {
  * reports with a changed permission.
  */
 export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group }: BucketNames) =>
-  writer.bucketGrants.flatMap(({ holder, resource, patterns, suspects, ...bucketGrant }) =>
-    writer.grants.flatMap(grant => {
-      const namespace = grant.namespace || bucketGrant.namespace
-      if (!appliesInNamespace(bucketGrant, namespace)) return []
-      const old = patternsIn(otherWriter.bucketGrants, namespace, resource)
-      const fresh = patterns.filter(
-        grantedPattern => !old.some(pattern => bucketPatternCovers(pattern, grantedPattern)),
-      )
-      const isNarrower = namespace !== grant.namespace
-      if (fresh.length === 0 && !isNarrower) return []
-      const others = rulesOfGrants(otherWriter.grants.filter(otherGrant => appliesInNamespace(otherGrant, namespace)))
-      return writesOf(grant, group, resource).flatMap(({ rule, effective }) => {
-        const isNew = findUncoveredPermissions(toPolicyRule(rule), namespace, others).length > 0
-        const wantedFor = (bucket: string) =>
-          writer.wantedBuckets.flatMap(({ write, rule }) =>
-            write.namespace === namespace && write.bucket === bucket ? toPolicyRule(rule) : [],
-          )
-        const buckets = (isNew ? (isNarrower ? patterns : []) : fresh).filter(
-          bucket => findUncoveredPermissions(toPolicyRule(rule), namespace, wantedFor(bucket)).length > 0,
-        )
-        const dependsOn = bucketGrant.isUnknown ? [FILLED_IN.on] : []
-        return buckets.length > 0
-          ? { grant: { ...grant, holder, namespace }, effective, rule, buckets, dependsOn, suspects }
-          : []
-      })
-    }),
+  writer.bucketGrants.flatMap(bucketGrant =>
+    writer.grants.flatMap(grant => findChangedBucketsOfGrant(grant, bucketGrant, writer, otherWriter, group)),
   )
+
+/** Finds the changed buckets for each write that both RBAC (`grant`) and the webhook (`bucketGrant`) allow. */
+function findChangedBucketsOfGrant(
+  grant: Grant,
+  bucketGrant: BucketGrant,
+  writer: Writer,
+  otherWriter: Writer,
+  group: string,
+) {
+  const { holder, resource, patterns, suspects } = bucketGrant
+  const namespace = grant.namespace || bucketGrant.namespace
+  if (!appliesInNamespace(bucketGrant, namespace)) return []
+  const addedPatterns = findUncoveredPatterns(patterns, patternsIn(otherWriter.bucketGrants, namespace, resource))
+  const isNarrowerThanGrant = namespace !== grant.namespace
+  if (addedPatterns.length === 0 && !isNarrowerThanGrant) return []
+
+  const otherWriterRules = rulesOfGrants(
+    otherWriter.grants.filter(otherGrant => appliesInNamespace(otherGrant, namespace)),
+  )
+  return writesOf(grant, group, resource).flatMap(({ rule, effective }) => {
+    const isNewPermission = findUncoveredPermissions(toPolicyRule(rule), namespace, otherWriterRules).length > 0
+    // A new permission is already reported with the buckets that apply in the whole scope of its grant.
+    if (isNewPermission && !isNarrowerThanGrant) return []
+    const changedBuckets = isNewPermission ? patterns : addedPatterns
+    const buckets = changedBuckets.filter(bucket => !isWantedWrite(writer, rule, namespace, bucket))
+    if (buckets.length === 0) return []
+    const dependsOn = bucketGrant.isUnknown ? [FILLED_IN.on] : []
+    return { grant: { ...grant, holder, namespace }, effective, rule, buckets, dependsOn, suspects }
+  })
+}
+
+const findUncoveredPatterns = (patterns: readonly string[], coveringPatterns: readonly string[]): string[] =>
+  patterns.filter(pattern => !coveringPatterns.some(covering => bucketPatternCovers(covering, pattern)))
+
+/** Checks whether the change is meant to allow everything that `rule` allows in the bucket. */
+function isWantedWrite({ wantedBuckets }: Writer, rule: GrantedRule, namespace: string, bucket: string): boolean {
+  const wantedRules = wantedBuckets
+    .filter(({ write }) => write.namespace === namespace && write.bucket === bucket)
+    .map(wanted => toPolicyRule(wanted.rule))
+  return findUncoveredPermissions(toPolicyRule(rule), namespace, wantedRules).length === 0
+}
 
 /** Returns a single-verb rule for each write on the resource that the grant allows. */
 const writesOf = (grant: Grant, group: string, resource: string) =>

@@ -58,41 +58,65 @@ export function checkEscalation(
   body: RequestBody,
   index: RbacIndex,
 ): Escalation | 'passes' | 'unknown' {
+  const roleRef = body.roleRef ?? index.bindings.find(createWrittenObjectTest(request, body))?.model.roleRef
+  const holds = createPermissionTest(request, body, index)
+  const bypass = escalationBypassPermission(request, roleRef)
+  const holdsBypass = request.groups.includes(MASTERS) || holds(bypass)
+  if (holdsBypass === true) return 'passes'
+  const bypassDoubts = reasonsOf(holdsBypass)
+
+  const granted = resolveGrantedRules(request, body, roleRef, index)
+  if (!granted) return 'unknown'
+  const { rules, gaps, absentRole, atMost } = granted
+  const exemptions = body.change === 'unknown' && !atMost ? [ONLY_GC_FIELDS] : []
+  if (absentRole) return { missing: [], bypass, absentRole, dependsOn: [...exemptions, ...bypassDoubts] }
+  if (hasTooManyPermissions(rules)) return { missing: [], bypass, dependsOn: [TOO_MANY] }
+
+  const unproven = findUnprovenPermissions(rules, request, holds)
+  if (unproven.length === 0 && gaps.length === 0) return 'passes'
+  if (atMost) return { missing: [], bypass, dependsOn: [atMost, ...bypassDoubts] }
+
+  // If the user certainly lacks a permission, doubts about the remaining permissions do not matter.
+  const lacking = unproven.filter(({ held }) => held === false)
+  const doubts = lacking.length > 0 ? exemptions : [...gaps, ...unproven.flatMap(({ held }) => reasonsOf(held))]
+  const mayBindUnnamedRole = bypass.verb === 'bind' && !roleRef && bindsSomeRole(bypass, index)
+  return {
+    missing: (lacking.length > 0 ? lacking : unproven).map(({ permission }) => permission),
+    dependsOn: [...new Set([...doubts, ...bypassDoubts, ...(mayBindUnnamedRole ? [UNNAMED] : [])])],
+    bypass,
+  }
+}
+
+type PermissionTest = (permission: RequestAttributes) => Held
+
+/** Returns a function that checks whether the user has a permission at the time of the write. */
+function createPermissionTest(request: RequestAttributes, body: RequestBody, index: RbacIndex): PermissionTest {
   // The namespace of a Role or RoleBinding is unknown only if the request was parsed from an error message.
   const isAnywhere = request.namespace === '' && !request.resource.startsWith('cluster')
   const isWritten = createWrittenObjectTest(request, body)
   // The written object is known to exist only if the request modifies it, or if it was read from a live cluster.
   const mayBeNew = (located: LocatedObject) => !body.change && !located.object.isStored && isWritten(located)
-  const roleRef = body.roleRef ?? index.bindings.find(isWritten)?.model.roleRef
-  const holds = (permission: RequestAttributes) => holdsPermission(permission, index, mayBeNew, isAnywhere)
-  const bypass = escalationBypassPermission(request, roleRef)
-  const bypasses = request.groups.includes(MASTERS) || holds(bypass)
-  if (bypasses === true) return 'passes'
-  const granted = resolveGrantedRules(request, body, roleRef, index)
-  if (!granted) return 'unknown'
-  const { absentRole, atMost } = granted
-  // An update that only changes these fields is not checked (IsOnlyMutatingGCFields).
-  const exempt = body.change === 'unknown' && !atMost ? ['whether only ownerReferences or finalizers change'] : []
-  if (absentRole) return { missing: [], bypass, absentRole, dependsOn: [...exempt, ...reasonsOf(bypasses)] }
-  if (granted.rules.reduce((sum, rule) => sum + countPermissions(rule), 0) > INPUT_LIMITS.listedPermissions)
-    return { missing: [], bypass, dependsOn: [TOO_MANY] }
-  const results = granted.rules
+  return permission => holdsPermission(permission, index, mayBeNew, isAnywhere)
+}
+
+const hasTooManyPermissions = (rules: readonly GrantedRule[]): boolean =>
+  rules.reduce((sum, rule) => sum + countPermissions(rule), 0) > INPUT_LIMITS.listedPermissions
+
+/** Finds the permissions of the rules that the user lacks or may lack. */
+function findUnprovenPermissions(
+  rules: readonly GrantedRule[],
+  request: RequestAttributes,
+  holds: PermissionTest,
+): { permission: RequestAttributes; held: Held }[] {
+  return rules
     .flatMap(rule => breakDownRule(rule, request))
     .map(permission => ({ permission, held: holds({ ...permission, name: permission.name || EVERY_NAME }) }))
     .map(check => (check.held === false && isTemplated(check.permission) ? { ...check, held: [FILLED_IN.on] } : check))
     .filter(({ held }) => held !== true)
-  if (results.length === 0 && granted.gaps.length === 0) return 'passes'
-  if (atMost) return { missing: [], bypass, dependsOn: [atMost, ...reasonsOf(bypasses)] }
-  const lacking = results.filter(({ held }) => held === false)
-  const open = lacking.length > 0 ? exempt : [...granted.gaps, ...results.flatMap(({ held }) => reasonsOf(held))]
-  const mayBind = bypass.verb === 'bind' && !roleRef && bindsSomeRole(bypass, index)
-  return {
-    missing: (lacking.length > 0 ? lacking : results).map(({ permission }) => permission),
-    dependsOn: [...new Set([...open, ...reasonsOf(bypasses), ...(mayBind ? [UNNAMED] : [])])],
-    bypass,
-  }
 }
 
+/** An update that only changes these fields is not checked (IsOnlyMutatingGCFields). */
+const ONLY_GC_FIELDS = 'whether only ownerReferences or finalizers change'
 const TOO_MANY = `permissions that are not compared, because the role grants more than ${INPUT_LIMITS.listedPermissions}`
 const UNNAMED = 'the role of the binding, which the error does not name'
 

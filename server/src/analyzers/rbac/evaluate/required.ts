@@ -12,7 +12,7 @@ import type { RbacIndex } from '../rbac-index.ts'
 import { authorize, MASTERS } from './decide.ts'
 
 /** A permission that is required in addition to that for the request itself. */
-export interface Required {
+export interface RequiredPermission {
   asked: RequestAttributes
   label: string
   reason: string
@@ -29,7 +29,7 @@ export function listImpersonationPermissions(
   request: ApiRequest,
   index: RbacIndex,
   { version, gates }: Pick<CheckContext, 'version' | 'gates'>,
-): Required[] {
+): RequiredPermission[] {
   const { actingAs } = request
   if (!actingAs || isDefaultUser(request)) return []
   const { name } = actingAs
@@ -44,7 +44,7 @@ export function listImpersonationPermissions(
   )
   if (!isConstrained) return legacy
   const modes = [legacy, ...constrainedModes(sent, identity, groups)]
-  const isHeld = ({ asked }: Required) => authorize(asked, index).allowed
+  const isHeld = ({ asked }: RequiredPermission) => authorize(asked, index).allowed
   return modes.find(mode => mode.every(isHeld)) ?? modes.find(mode => mode.some(isHeld)) ?? legacy
 }
 
@@ -56,7 +56,12 @@ interface Identity {
 
 const groupNamed = (name: string): Identity => ({ resource: 'groups', name })
 
-function requireIdentity(sent: RequestAttributes, verb: string, apiGroup: string, identity: Identity): Required {
+function requireIdentity(
+  sent: RequestAttributes,
+  verb: string,
+  apiGroup: string,
+  identity: Identity,
+): RequiredPermission {
   const empty = { resourceRequest: true, apiVersion: '', path: '', subresource: '', namespace: '' }
   return {
     asked: { ...sent, ...empty, verb, apiGroup, ...identity },
@@ -71,8 +76,12 @@ const NODE = 'system:node:'
  * Returns the required permissions for each applicable ConstrainedImpersonation mode. Each mode needs a permission for
  * the identity and another for the request. Groups can only be impersonated together with a plain user.
  */
-function constrainedModes(sent: RequestAttributes, identity: Identity, groups: readonly string[]): Required[][] {
-  const mode = (name: string, identities: readonly Identity[], dependsOn?: string): Required[] => {
+function constrainedModes(
+  sent: RequestAttributes,
+  identity: Identity,
+  groups: readonly string[],
+): RequiredPermission[][] {
+  const mode = (name: string, identities: readonly Identity[], dependsOn?: string): RequiredPermission[] => {
     const verb = `impersonate-on:${name}:${sent.verb}`
     const reason = `${quoteIfNeeded(sent.user ?? '')} needs ${verb} for this request`
     return [
@@ -101,7 +110,7 @@ function constrainedModes(sent: RequestAttributes, identity: Identity, groups: r
 export function findAdditionalPermission(
   request: RequestAttributes,
   { version, gates }: Pick<CheckContext, 'version' | 'gates'>,
-): Required | undefined {
+): RequiredPermission | undefined {
   const { verb, apiGroup, resource, subresource } = request
   const what = joinSubresource(resource, subresource)
   const further = findFurtherVerb(verb, apiGroup, what, version, gates)

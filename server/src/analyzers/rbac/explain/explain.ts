@@ -13,7 +13,11 @@ import { type ExplanationDraft, withNotes } from '../../explanation.ts'
 import { hasConditions } from '../../truth.ts'
 import { listNameMistakeReasons, type UnknownName, withUnknownNames } from '../../unknown-names.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
-import { findAdditionalPermission, listImpersonationPermissions, type Required } from '../evaluate/required.ts'
+import {
+  findAdditionalPermission,
+  listImpersonationPermissions,
+  type RequiredPermission,
+} from '../evaluate/required.ts'
 import { type BindingResult, type RbacDecision, ruleIndexOfResult } from '../evaluate/results.ts'
 import { indexRbac, type RbacIndex } from '../rbac-index.ts'
 import { type BucketEvaluator, createBucketEvaluator } from '../sdewan/explain/evaluate.ts'
@@ -124,39 +128,73 @@ function explanationOf(
   if (rejected) return rejected
   const object = findDecidingObject(decision) ?? fallback
   const dependsOn = decision.allowed ? required.flatMap(requirement => requirement.dependsOn ?? []) : []
-  if (dependsOn.length > 0) {
-    const reason = () => ({ text: `The answer depends on ${dependsOn.join(' and ')}` })
-    const trace = () => buildRbacTrace(decision, attributes, object)
-    return { kind: 'rbac', object, reason, outcome: { allowed: 'depends', dependsOn }, trace }
-  }
-  const note = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
-  const listing = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
-  const admitted = { ...request, ...identityOf(attributes) }
-  const bucket = webhook.evaluate(admitted, decision.allowed)
-  const preview: PreviewAnnotation = role => webhook.preview(admitted, role)
-  const body = isRequestBody(request.body) ? request.body : undefined
-  const isAuthorized = body?.isAuthorized || outcomeOf(decision).allowed !== false
-  const limits = isAuthorized ? checkRequestBody(attributes, body, index, object) : []
-  // A rejection by a body check is final even if the RBAC result is "depends".
-  const isRejected = !Array.isArray(limits) && limits.kind === 'rbac' && limits.outcome.allowed === false
-  if (!Array.isArray(limits) && (isRejected || decision.allowed || body?.isAuthorized)) return limits
-  const added = decision.allowed && Array.isArray(limits) ? limits : []
+  const authorization = { request, attributes, decision, object }
+  if (dependsOn.length > 0) return explainConditionalGrant(authorization, dependsOn)
+  return explainWithAdmission(authorization, index, webhook)
+}
+
+/** A request with the decision of the RBAC authorizer. */
+interface Authorization {
+  request: ApiRequest
+  attributes: RequestAttributes
+  decision: RbacDecision
+  /** The object that the answer points to. */
+  object: KubernetesObject
+}
+
+/** Explains a request that RBAC allows, but that requires a further permission with a condition. */
+function explainConditionalGrant(
+  { attributes, decision, object }: Authorization,
+  dependsOn: string[],
+): ExplanationDraft {
+  const reason = () => ({ text: `The answer depends on ${dependsOn.join(' and ')}` })
+  const trace = () => buildRbacTrace(decision, attributes, object)
+  return { kind: 'rbac', object, reason, outcome: { allowed: 'depends', dependsOn }, trace }
+}
+
+/** Combines the RBAC decision with the steps that follow authorization: the body checks and the webhook. */
+function explainWithAdmission(
+  authorization: Authorization,
+  index: RbacIndex,
+  webhook: BucketEvaluator,
+): ExplanationDraft {
+  const { request, attributes, decision, object } = authorization
+  const userNotes = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
+  const listingNotes = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
+  const webhookRequest = { ...request, ...identityOf(attributes) }
+  const bucket = webhook.evaluate(webhookRequest, decision.allowed)
+  const preview: PreviewAnnotation = role => webhook.preview(webhookRequest, role)
+  const { overridingAnswer, bodyNotes = [] } = applyBodyChecks(authorization, index)
+  if (overridingAnswer) return overridingAnswer
   return {
     kind: 'rbac',
     object,
-    reason: () =>
-      withNotes(
-        withWebhookReason(formatRbacDecision(decision, attributes, preview), bucket),
-        ...listing,
-        ...added,
-        ...note,
-      ),
+    reason() {
+      const rbacReason = formatRbacDecision(decision, attributes, preview)
+      return withNotes(withWebhookReason(rbacReason, bucket), ...listingNotes, ...bodyNotes, ...userNotes)
+    },
     outcome: withBucketOutcome(outcomeOf(decision), bucket),
     trace() {
-      const [rbacSteps, webhookSteps] = [buildRbacTrace(decision, attributes, object, preview), bucket?.steps ?? []]
+      const rbacSteps = buildRbacTrace(decision, attributes, object, preview)
+      const webhookSteps = bucket?.steps ?? []
       return isWebhookDeciding(bucket) ? [...webhookSteps, ...rbacSteps] : [...rbacSteps, ...webhookSteps]
     },
   }
+}
+
+/** Checks the body of a request that may be authorized. The result can replace the RBAC answer, or add notes to it. */
+function applyBodyChecks(
+  { request, attributes, decision, object }: Authorization,
+  index: RbacIndex,
+): { overridingAnswer?: ExplanationDraft; bodyNotes?: string[] } {
+  const body = isRequestBody(request.body) ? request.body : undefined
+  const mayBeAuthorized = body?.isAuthorized || outcomeOf(decision).allowed !== false
+  if (!mayBeAuthorized) return {}
+  const answerOrNotes = checkRequestBody(attributes, body, index, object)
+  if (Array.isArray(answerOrNotes)) return decision.allowed ? { bodyNotes: answerOrNotes } : {}
+  // A rejection by a body check is final even if the RBAC result is "depends".
+  const isRejected = answerOrNotes.kind === 'rbac' && answerOrNotes.outcome.allowed === false
+  return isRejected || decision.allowed || body?.isAuthorized ? { overridingAnswer: answerOrNotes } : {}
 }
 
 /** The answer to "kubectl auth can-i --list". */
@@ -170,7 +208,7 @@ const identityOf = ({ user, groups }: RequestAttributes): Pick<ApiRequest, 'user
 
 /** The answer for the first required permission that the user does not have; undefined if there is none. */
 function explainMissingRequirement(
-  required: readonly Required[],
+  required: readonly RequiredPermission[],
   index: RbacIndex,
   fallback: KubernetesObject,
 ): ExplanationDraft | undefined {

@@ -19,8 +19,10 @@ export function subjectOfSuggestion({ list, name }: Suggestion): IntendedSubject
 }
 
 /** The list of an audit rule that would have the subject; undefined for service accounts, which have short names. */
-export const identityListOfSubject = ({ kind }: Subject): IdentityList | undefined =>
-  kind === 'User' ? 'users' : kind === 'Group' ? 'userGroups' : undefined
+export function identityListOfSubject({ kind }: Subject): IdentityList | undefined {
+  if (kind === 'User') return 'users'
+  return kind === 'Group' ? 'userGroups' : undefined
+}
 
 /** The intended subject if the name is of another kind: a group listed as a user, or a user listed as a group. */
 export function suggestOtherSubjectKind(subject: Subject): IntendedSubject | undefined {

@@ -47,55 +47,87 @@ export const createUnsupportedVerbsCheck = ({ isMistake }: { isMistake: boolean 
   })
 
 function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, version: Minor): UnsupportedVerbs[] {
-  const problems: UnsupportedVerbs[] = []
   const faulty = memo(findFaultyResources).map(({ list, index }) => ({ rule: list.rule, index }))
   const alreadyReported = new Set(
     [...faulty, ...memo(findAbsentResources)].map(({ rule, index }) => `${rule.index} ${index}`),
   )
-  for (const resourceList of resources) {
-    const { rule } = resourceList
-    if (
-      rule.verbs.some(verb => verb === '*' || hasPlaceholder(verb) || isVerbForAnyResource(verb)) ||
-      !rule.verbs.some(isKnownVerb)
-    )
-      continue
-    // No verb has a meaning in a group that is not served.
-    if (rule.apiGroups.every(group => findGroupAbsence(group, version))) continue
+  return resources.flatMap(roleRule => {
+    const { rule } = roleRule
+    if (!hasCheckableVerbs(rule, version)) return []
     const items = rule.resources.flatMap((item, index) =>
       alreadyReported.has(`${rule.index} ${index}`) ? [] : [{ item, index, verbs: verbsOfResource(rule, item) }],
     )
-    const [first] = items
-    if (!first?.verbs) continue
-    // The pods and nodes of the metrics API are easily taken for those of the core group.
-    const group = rule.apiGroups.join() === 'metrics.k8s.io' ? ' in metrics.k8s.io' : ''
-    // Proxies in front of Prometheus authorize a query that is sent with POST as "create" in the metrics API.
-    if (group !== '' && rule.verbs.includes('create')) continue
-    const dead = items.filter(({ verbs }) => verbs && !rule.verbs.some(verb => verbs.has(verb)))
-    const isWhole = dead.length === items.length
-    for (const { item, index, verbs } of isWhole ? dead.slice(0, 1) : dead) {
-      // Read-only roles often list every resource, even unreadable ones, as "view" does with "bindings".
-      const isCopied =
-        isCopiedToStatus(rule, item) || (rule.verbs.every(verb => READS.has(verb)) && rule.verbs.length === READS.size)
-      const at = atValue([...rule.path, 'resources', index])
-      const has = (verbs?.size ?? 0) < 4 ? formatSupported(verbs) : `no ${quotedOr(rule.verbs)}`
-      const data = { item, group, has }
-      problems.push({ what: isWhole ? 'rule' : 'item', at, data, fixes: [], isMistake: isWhole && !isCopied })
-    }
-    if (dead.length === items.length || items.some(({ verbs }) => !verbs)) continue
-    const idle = rule.verbs.filter(verb => isKnownVerb(verb) && !items.some(({ verbs }) => verbs?.has(verb)))
-    const [verb] = idle
-    if (verb === undefined) continue
-    const data = {
-      verbs: joinShortList(idle, 'and', quoteValue),
-      grants: idle.length > 1 ? 'grant' : 'grants',
-      item: first.item,
-      group,
-      has: formatSupported(first.verbs),
-    }
-    problems.push({ what: 'verb', at: atVerb(rule, verb), data, fixes: removal(resourceList, idle), isMistake: false })
-  }
-  return problems
+    return checkResourceItems(roleRule, items)
+  })
 }
+
+/** An entry in the resources of a rule. */
+interface ResourceItem {
+  item: string
+  index: number
+  /** The verbs that the resource supports; undefined if they are unknown. */
+  verbs: ReadonlySet<string> | undefined
+}
+
+function hasCheckableVerbs({ verbs, apiGroups }: PolicyRule, version: Minor): boolean {
+  if (verbs.some(verb => verb === '*' || hasPlaceholder(verb) || isVerbForAnyResource(verb))) return false
+  if (!verbs.some(isKnownVerb)) return false
+  // No verb has a meaning in a group that is not served.
+  return !apiGroups.every(group => findGroupAbsence(group, version))
+}
+
+/** Reports the whole rule if it grants nothing, or else the resources and verbs that have no effect. */
+function checkResourceItems(roleRule: RuleOfRole, items: readonly ResourceItem[]): UnsupportedVerbs[] {
+  const { rule } = roleRule
+  const [firstItem] = items
+  if (!firstItem?.verbs) return []
+  // Proxies in front of Prometheus authorize a query that is sent with POST as "create" in the metrics API.
+  if (isForMetricsApi(rule) && rule.verbs.includes('create')) return []
+  const deadItems = items.filter(({ verbs }) => verbs && !rule.verbs.some(verb => verbs.has(verb)))
+  if (deadItems.length === items.length) return [describeDeadItem('rule', rule, firstItem)]
+  return [...deadItems.map(item => describeDeadItem('item', rule, item)), ...findIdleVerbs(roleRule, items, firstItem)]
+}
+
+/** Describes a resource that supports no verb of its rule. */
+function describeDeadItem(
+  what: 'rule' | 'item',
+  rule: PolicyRule,
+  { item, index, verbs }: ResourceItem,
+): UnsupportedVerbs {
+  // Read-only roles often list every resource, even unreadable ones, as "view" does with "bindings".
+  const isCopied =
+    isCopiedToStatus(rule, item) || (rule.verbs.every(verb => READS.has(verb)) && rule.verbs.length === READS.size)
+  const at = atValue([...rule.path, 'resources', index])
+  const has = (verbs?.size ?? 0) < 4 ? formatSupported(verbs) : `no ${quotedOr(rule.verbs)}`
+  const data = { item, group: formatGroupSuffix(rule), has }
+  return { what, at, data, fixes: [], isMistake: what === 'rule' && !isCopied }
+}
+
+/** Finds the verbs that no resource of the rule supports, and reports them as one problem. */
+function findIdleVerbs(
+  roleRule: RuleOfRole,
+  items: readonly ResourceItem[],
+  example: ResourceItem,
+): UnsupportedVerbs[] {
+  if (items.some(({ verbs }) => !verbs)) return []
+  const { rule } = roleRule
+  const idleVerbs = rule.verbs.filter(verb => isKnownVerb(verb) && !items.some(({ verbs }) => verbs?.has(verb)))
+  const [firstVerb] = idleVerbs
+  if (firstVerb === undefined) return []
+  const data = {
+    verbs: joinShortList(idleVerbs, 'and', quoteValue),
+    grants: idleVerbs.length > 1 ? 'grant' : 'grants',
+    item: example.item,
+    group: formatGroupSuffix(rule),
+    has: formatSupported(example.verbs),
+  }
+  return [{ what: 'verb', at: atVerb(rule, firstVerb), data, fixes: removal(roleRule, idleVerbs), isMistake: false }]
+}
+
+const isForMetricsApi = ({ apiGroups }: PolicyRule): boolean => apiGroups.join() === 'metrics.k8s.io'
+
+/** The pods and nodes of the metrics API are easily taken for those of the core group. */
+const formatGroupSuffix = (rule: PolicyRule): string => (isForMetricsApi(rule) ? ' in metrics.k8s.io' : '')
 
 /** Many roles list them together out of habit. */
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])

@@ -52,7 +52,9 @@ function withOtherVerbs(draft: HoldersDraft, request: RequestAttributes, index: 
  */
 function verbsWithSameData({ resourceRequest, verb, apiGroup, resource, subresource }: RequestAttributes): string[] {
   if (!resourceRequest || subresource !== '') return []
-  if (verb !== 'get') return verb === 'list' ? ['watch'] : verb === 'watch' ? ['list'] : []
+  if (verb === 'list') return ['watch']
+  if (verb === 'watch') return ['list']
+  if (verb !== 'get') return []
   return [
     'list',
     'watch',

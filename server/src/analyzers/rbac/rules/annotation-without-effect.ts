@@ -3,6 +3,7 @@ import type { Workload } from '../../../cluster/workload.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
 import { createReader, type StructReader } from '../../../objects/struct-reader.ts'
+import type { Change } from '../../../yaml/change.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
@@ -94,13 +95,7 @@ const withoutPartner = defineCheck<RbacContext>()({
     }
     const release = annotations.find(({ key }) => key === RELEASE)
     if (release && metadata.annotations.has(RELEASE_NAMESPACE) && metadata.labels.get(MANAGED_BY) !== 'Helm') {
-      const labels = [...metadata.path, 'labels']
-      const isThere = metadata.labels.has(MANAGED_BY)
-      const changes = isThere
-        ? [{ op: 'set' as const, path: [...labels, MANAGED_BY], value: 'Helm' }]
-        : metadata.labels.size > 0
-          ? [{ op: 'insert' as const, path: labels, key: MANAGED_BY, value: 'Helm' }]
-          : [{ op: 'insert' as const, path: metadata.path, key: 'labels', value: { [MANAGED_BY]: 'Helm' } }]
+      const changes = [setManagedByHelm(metadata)]
       report('label', atKey(release.path), {}, { fixes: [{ title: `Add ${MANAGED_BY}: Helm`, changes }] })
     }
     const policy = annotations.find(({ key }) => key === 'helm.sh/resource-policy')
@@ -109,6 +104,12 @@ const withoutPartner = defineCheck<RbacContext>()({
     if (policy && isInList) report('list', atKey(policy.path))
   },
 })
+
+function setManagedByHelm({ path, labels }: RbacContext['model']['metadata']): Change {
+  if (labels.has(MANAGED_BY)) return { op: 'set', path: [...path, 'labels', MANAGED_BY], value: 'Helm' }
+  if (labels.size > 0) return { op: 'insert', path: [...path, 'labels'], key: MANAGED_BY, value: 'Helm' }
+  return { op: 'insert', path, key: 'labels', value: { [MANAGED_BY]: 'Helm' } }
+}
 
 const RELEASE = 'meta.helm.sh/release-name'
 const RELEASE_NAMESPACE = 'meta.helm.sh/release-namespace'
@@ -152,7 +153,8 @@ export const annotationsOnWorkload = defineRule<Workload>()({
     for (let depth = 0; reader; depth++) {
       const step: string | undefined = steps[depth]
       const isPod = step === undefined
-      const holder = depth === 0 ? kind : isPod ? 'pod template' : 'job template'
+      const templateKind = isPod ? 'pod template' : 'job template'
+      const holder = depth === 0 ? kind : templateKind
       const { annotations, path } = readObjectMeta(reader)
       for (const key of annotations.keys()) {
         const known = findKnownAnnotation(key)

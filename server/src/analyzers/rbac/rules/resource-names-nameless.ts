@@ -56,7 +56,8 @@ export default defineRule<RbacContext>()({
           fixes: fixesFor(roleRule, [verb]),
           ...((isGranted || (isApply && !isNeeded)) && { severity: 'hint' as const }),
         }
-        report(isGranted ? 'granted' : isApply ? 'apply' : 'never', atVerb(rule, verb), { verb }, extra)
+        const deniedMessage = isApply ? 'apply' : 'never'
+        report(isGranted ? 'granted' : deniedMessage, atVerb(rule, verb), { verb }, extra)
       }
       const [first, ...more] = RARELY_NAMED.filter(open)
       if (first === undefined || (open('watch') && rule.verbs.includes('get') && memo(isForServiceAccounts))) continue

@@ -51,7 +51,8 @@ const resourceVerb = defineCheck<RbacContext>()({
 /** Checks whether the role already grants the real verbs behind a word such as "describe" or "exec". */
 function isSuggestionGranted({ rules }: AnyRole, rule: PolicyRule, { verbs, on }: VerbMistake, word: string): boolean {
   const candidates = on === undefined ? [rule] : rules.filter(otherRule => otherRule.resources.includes(on))
-  const needed = word === 'describe' ? ['get'] : on === undefined ? verbs : verbs.slice(-1)
+  const suggestedVerbs = on === undefined ? verbs : verbs.slice(-1)
+  const needed = word === 'describe' ? ['get'] : suggestedVerbs
   return candidates.some(candidateRule => needed.every(verb => candidateRule.verbs.includes(verb)))
 }
 

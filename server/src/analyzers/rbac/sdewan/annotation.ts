@@ -82,10 +82,11 @@ function readJson(object: KubernetesObject, path: Path, node: ScalarNode): Annot
   const entries = readBucketEntries(deref(root))
   const grants = problem ? undefined : decodeBucketsByKey(deref(root), entries)
   const scalar = mapScalarText(object.document, node)
+  const stateIfParsed = grants ? 'read' : 'misshapen'
   return {
     path,
     node,
-    state: problem ? 'broken' : grants ? 'read' : 'misshapen',
+    state: problem ? 'broken' : stateIfParsed,
     text,
     faults: problem ? findJsonFaults(text, problem) : [],
     json: root,

@@ -47,7 +47,8 @@ const valuesOf = (list: SequenceNode | undefined, inside: Path): BucketValue[] =
 /** encoding/json decodes null in a list of strings as the zero value, the empty string. */
 function patternOf(node: Node): string | undefined {
   if (node.type !== 'scalar') return undefined
-  return node.value === null ? '' : typeof node.value === 'string' ? node.value : undefined
+  if (node.value === null) return ''
+  return typeof node.value === 'string' ? node.value : undefined
 }
 
 export const isNullNode = (node: Node): boolean => node.type === 'scalar' && node.value === null

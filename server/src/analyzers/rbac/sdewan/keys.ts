@@ -156,14 +156,20 @@ function expandFirst(text: string): string[] {
   if (!groupMatch) return [text]
   const before = text.slice(0, groupMatch.index)
   const after = text.slice(groupMatch.index + groupMatch[0].length)
-  const [, list, letters = '', star] = groupMatch
-  const choices = list !== undefined ? list.split(',') : star ? ['*'] : classOf(letters)
+  const choices = choicesOfGroup(groupMatch)
   return choices.length > DISPLAY_LIMITS.items ? [] : choices.map(choice => before + choice.trim() + after)
 }
 
+function choicesOfGroup([, list, letters = '', star]: RegExpExecArray): string[] {
+  if (list !== undefined) return list.split(',')
+  return star ? ['*'] : classOf(letters)
+}
+
 /** A range or a negated class becomes "?", one unknown letter. */
-const classOf = (letters: string): string[] =>
-  /^[a-z0-9]+$/.test(letters) ? [...letters] : letters === '' ? [] : ['?']
+function classOf(letters: string): string[] {
+  if (/^[a-z0-9]+$/.test(letters)) return [...letters]
+  return letters === '' ? [] : ['?']
+}
 
 /** `.*` in a regular expression becomes `*`, `.` becomes `?`, and several `*` in a row become one. */
 const simplified = (text: string): string =>

@@ -4,7 +4,10 @@ import { editDistance } from '../../../kubernetes/nearest.ts'
 const letters = (name: string): string => name.toLowerCase().replace(/[^a-z0-9]/g, '')
 
 /** The number of typos allowed for a name of this length: a short name may resemble another word. */
-const maxTypos = (length: number): number => (length < 8 ? 1 : length < 14 ? 2 : 3)
+function maxTypos(length: number): number {
+  if (length < 8) return 1
+  return length < 14 ? 2 : 3
+}
 
 /** Whether a different name was intended as this one: other separators, uppercase letters, a prefix, a few typos. */
 export function isNearName(written: string, name: string): boolean {

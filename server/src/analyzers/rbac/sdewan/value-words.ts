@@ -53,7 +53,8 @@ function suggestion(pattern: string, fault: ValueFault): string[] | undefined {
       return []
     case 'blanks': {
       const trimmed = pattern.trim()
-      return trimmed === '' ? [] : findBucketValueFault(trimmed) ? undefined : [trimmed]
+      if (trimmed === '') return []
+      return findBucketValueFault(trimmed) ? undefined : [trimmed]
     }
     case 'selector':
       return [fault.value]

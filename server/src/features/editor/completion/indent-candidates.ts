@@ -24,9 +24,7 @@ export interface IndentCandidate {
 /**
  * Lists the ways to indent a line's first word so that it continues the YAML above, most likely first. An editor's
  * auto-indent often differs from the column where the next key or item belongs. Candidates are not checked against the
- * schema here.
- * `dash` is the dash already typed before the word. The word can only move to another list or mapping if `isNew` is
- * set.
+ * schema here. `dash` is the dash already typed before the word. Only a new word can move to another list or mapping.
  */
 export function findIndentCandidates(
   document: YamlDocument,
@@ -37,20 +35,32 @@ export function findIndentCandidates(
   const line = lineAt(document.lineStarts, wordStart)
   const column = wordStart - (document.lineStarts[line] ?? 0)
   const above = linesAbove(document, line)
-  const [nearest] = above
+  const [previousLine] = above
+
+  const prefixes =
+    previousLine && !dash ? [...leadsBelowKey(previousLine, column, listOffset), ...besideItem(above, column)] : []
+  const inPlace = Array.from(new Set([...prefixes, '']), text => ({ text, outdent: 0 }))
+
   const start = column - dash.length
-  const elsewhere = isNew ? [...listOutdentedCandidates(above, start), ...listIndentedCandidates(nearest, start)] : []
-  const here = nearest && !dash ? [...leadsBelowKey(nearest, column, listOffset), ...besideItem(above, column)] : []
-  const moved = elsewhere.flatMap(({ text, outdent }) =>
-    dash && !text ? [] : { text, outdent: outdent + dash.length, dash },
-  )
-  const [, indent = '', nextDash] = /\n( *)(?:(- )|[^\s#])/.exec(document.text.slice(wordStart)) ?? []
-  // If the word were indented less than the next line, it would detach that line from its parent.
-  const keepsNext = ({ text, outdent }: IndentCandidate) =>
-    column - outdent + text.search(/-|$/) >= indent.length + (nextDash && !text.includes('-') ? 1 : 0)
-  return [...[...new Set([...here, ''])].map(text => ({ text, outdent: 0 })), ...moved].filter(
-    lead => (lead.text === '' && lead.outdent === 0) || keepsNext(lead),
-  )
+  const otherLevels = isNew
+    ? [...listOutdentedCandidates(above, start), ...listIndentedCandidates(previousLine, start)]
+    : []
+  const moved = otherLevels
+    .filter(({ text }) => !dash || text !== '')
+    .map(({ text, outdent }) => ({ text, outdent: outdent + dash.length, dash }))
+
+  const textAfter = document.text.slice(wordStart)
+  return [...inPlace, ...moved].filter(candidate => keepsNextLineAttached(candidate, column, textAfter))
+}
+
+/** A word that is indented less than the next line would detach that line from its parent. */
+function keepsNextLineAttached({ text, outdent }: IndentCandidate, column: number, textAfter: string): boolean {
+  const isUnchanged = text === '' && outdent === 0
+  if (isUnchanged) return true
+  const [, nextIndent = '', nextDash] = /\n( *)(?:(- )|[^\s#])/.exec(textAfter) ?? []
+  const newColumn = column - outdent + text.search(/-|$/)
+  const isKeyBeforeItem = nextDash !== undefined && !text.includes('-')
+  return isKeyBeforeItem ? newColumn > nextIndent.length : newColumn >= nextIndent.length
 }
 
 /** Returns the candidate for the next item of a list that is indented deeper than the word. */

@@ -31,10 +31,10 @@ export function mergeConnectedNodes(connectedNodes: readonly ConnectedNode[], na
   const rest = new Set(others.filter(({ verdict }) => isConnectionDrawn(verdict)))
   if (rest.size < 2) return [...rest]
   const lines: ConnectedNode[] = []
-  for (const { members, group, least } of groupsOf(others, naming)) {
+  for (const { members, group, minSize } of listMergeCandidates(others, naming)) {
     const [first] = members
     const isNew = members.every(member => rest.has(member))
-    if (!first || members.length < least || !isNew || !members.every(isLike(first))) continue
+    if (!first || members.length < minSize || !isNew || !members.every(isLike(first))) continue
     lines.push({ actor: undefined, group, verdict: first.verdict })
     for (const member of members) rest.delete(member)
   }
@@ -44,7 +44,8 @@ export function mergeConnectedNodes(connectedNodes: readonly ConnectedNode[], na
 interface NodeGroup {
   members: readonly ConnectedNode[]
   group: NodeContent
-  least: number
+  /** Fewer members than this are not merged. */
+  minSize: number
 }
 
 /** Titles for all ends except those whose own policies deny the connection. */
@@ -53,42 +54,43 @@ const PARTIAL_TITLES = {
   ingress: { anyone: 'any destination that accepts it', pods: 'any pod that accepts it' },
 } as const
 
-/**
- * Lists the candidate groups for merging, broadest first: all ends, all pods, then each namespace. `least` is the
- * minimum size for a merge.
- */
-function groupsOf(others: readonly ConnectedNode[], { everybody, side, partly }: Naming): NodeGroup[] {
-  const pods = others.filter(({ actor }) => actor !== undefined)
-  const open = (members: readonly ConnectedNode[]) =>
-    members.filter(
-      ({ actor, verdict }) => (actor?.workload && !isNodeIsolated(actor, side)) || verdict[side].why !== 'policies',
-    )
-  const group = (
-    type: 'anyone' | 'pods',
-    title: string,
-    members: readonly ConnectedNode[],
-    least: number,
-  ): NodeGroup => {
-    const isSome = partly || open(members).length < members.length
-    return {
-      members: open(members),
-      least,
-      group: { type, title: isSome ? PARTIAL_TITLES[side][type] : title, ends: [] },
-    }
-  }
-  const namespaces = groupBy(pods, ({ actor }) => actor?.workload?.namespace || undefined)
-  namespaces.delete(undefined)
+/** Lists the candidate groups for merging, broadest first: all ends, all pods, then each namespace. */
+function listMergeCandidates(peers: readonly ConnectedNode[], naming: Naming): NodeGroup[] {
+  const pods = peers.filter(({ actor }) => actor !== undefined)
   return [
-    { members: partly ? [] : others, least: 2, group: { type: 'anyone', title: everybody, ends: [] } },
-    group('anyone', everybody, others, 2),
-    { members: partly ? [] : pods, least: 2, group: { type: 'pods', title: 'any pod', ends: [] } },
-    group('pods', 'any pod', pods, 2),
-    ...Array.from(namespaces, ([namespace, members]) => ({
-      members,
-      least: 3,
-      group: { type: 'pods' as const, title: `everything in ${namespace}`, ends: [] },
-    })),
+    ...listBroadGroups('anyone', naming.everybody, peers, naming),
+    ...listBroadGroups('pods', 'any pod', pods, naming),
+    ...listNamespaceGroups(pods),
   ]
+}
+
+/** Returns a group of all the peers, and as a fallback, a group of the peers that their own policies do not restrict. */
+function listBroadGroups(
+  type: 'anyone' | 'pods',
+  title: string,
+  peers: readonly ConnectedNode[],
+  { side, partly }: Naming,
+): NodeGroup[] {
+  const unrestrictedPeers = peers.filter(peer => isUnrestricted(peer, side))
+  const isPartial = partly || unrestrictedPeers.length < peers.length
+  const fallbackTitle = isPartial ? PARTIAL_TITLES[side][type] : title
+  return [
+    { members: partly ? [] : peers, minSize: 2, group: { type, title, ends: [] } },
+    { members: unrestrictedPeers, minSize: 2, group: { type, title: fallbackTitle, ends: [] } },
+  ]
+}
+
+const isUnrestricted = ({ actor, verdict }: ConnectedNode, side: Naming['side']): boolean =>
+  (actor?.workload && !isNodeIsolated(actor, side)) || verdict[side].why !== 'policies'
+
+function listNamespaceGroups(pods: readonly ConnectedNode[]): NodeGroup[] {
+  const podsByNamespace = groupBy(pods, ({ actor }) => actor?.workload?.namespace || undefined)
+  podsByNamespace.delete(undefined)
+  return Array.from(podsByNamespace, ([namespace, members]) => ({
+    members,
+    minSize: 3,
+    group: { type: 'pods', title: `everything in ${namespace}`, ends: [] },
+  }))
 }
 
 const isLike =

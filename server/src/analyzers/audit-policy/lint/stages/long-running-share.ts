@@ -18,7 +18,8 @@ export function computeLongRunningShare(rule: AuditRule): Share {
   if (verbs === 'all') return 'all'
   const patterns = rule.resources.flatMap(entry => (entry.resources.length === 0 ? ['*'] : entry.resources))
   const resources = patterns.length === 0 ? 'some' : combineShares(patterns.map(ofPattern))
-  return verbs === 'none' ? resources : resources === 'all' ? 'all' : 'some'
+  if (verbs === 'none') return resources
+  return resources === 'all' ? 'all' : 'some'
 }
 
 /** A prefix of the profiling URLs, such as "/debug*", also matches other paths. */
@@ -32,7 +33,8 @@ function ofPattern(pattern: string): Share {
   const slash = pattern.indexOf('/')
   if (slash < 0) return pattern === '*' ? 'some' : 'none'
   const subresource = pattern.slice(slash + 1)
-  return subresource === '*' ? 'some' : LONG_RUNNING_SUBRESOURCES.has(subresource) ? 'all' : 'none'
+  if (subresource === '*') return 'some'
+  return LONG_RUNNING_SUBRESOURCES.has(subresource) ? 'all' : 'none'
 }
 
 function combineShares(shares: Share[]): Share {

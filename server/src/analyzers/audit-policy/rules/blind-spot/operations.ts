@@ -1,6 +1,7 @@
 import { groupBy } from '../../../../base/group-by.ts'
 import { uncapitalize } from '../../../../base/wording.ts'
 import { joinSubresource } from '../../../../kubernetes/resources.ts'
+import type { Minor } from '../../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry, atKey, type Path } from '../../../../yaml/path.ts'
@@ -26,40 +27,57 @@ export const operationsNotLoggedCheck = defineCheck<AuditPolicy>()({
   },
   check(policy, { report, version, memo }) {
     if (policy.incomplete || policy.rules.length === 0) return
-    const spots = new Map(memo(findBlindSpots))
-    // Excluding a team's own users or namespaces may be deliberate, so these rules get a lower severity.
-    const mayBeIntended = new Set<number>()
-    for (const { rule, name, namespace, dropped } of findDroppedInScopes(policy, version)) {
-      const missing = dropped.filter(({ operation }) => operation.isBlindSpot)
-      if (missing.length === 0 || rule.losesCondition) continue
-      const typical = spots.get(rule.index)
-      spots.set(rule.index, [...(typical ?? []), ...missing])
-      if (typical) continue
-      if (name ? !isAdministrator(name) : namespace !== 'kube-system') mayBeIntended.add(rule.index)
-    }
+    const typicalSpots = memo(findBlindSpots)
+    const { spots, mayBeIntended } = withScopedBlindSpots(typicalSpots, policy, version)
     for (const { rule, what, text } of findDroppedSystemChanges(policy, version)) {
       if (spots.has(rule.index)) continue
       report('drops', atEntry(rule.path), { what, request: text }, { ...MAY_BE_INTENDED, fixes: dropReads(rule) })
     }
-    for (const [index, missing] of spots) {
-      const [any] = missing
-      const first = missing.find(({ request }) => request.sender === 'person') ?? (any as RecordedOperation)
-      const { text, action } = first.request
-      const typical = memo(findBlindSpots).get(index) ?? []
-      const senders = formatSenders(typical)
-      const data = { what: senders ?? formatOperations(missing, typical), request: senders ? action : text }
-      const rules = [...policy.path, 'rules']
-      const rule = policy.rules[index]
-      const fixes = missedVerbFixes(policy, missing, version)
-      if (rule)
-        report('drops', atEntry(rule.path), data, {
-          ...(mayBeIntended.has(index) && MAY_BE_INTENDED),
-          fixes: [...fixes, logBefore(missing, rules, rule)],
-        })
-      else report('unmatched', atKey(rules), data, { fixes: [...fixes, logRest(rules)] })
+    for (const [ruleIndex, missing] of spots) {
+      const data = describeBlindSpot(missing, typicalSpots.get(ruleIndex) ?? [])
+      const rulesPath = [...policy.path, 'rules']
+      const rule = policy.rules[ruleIndex]
+      const verbFixes = missedVerbFixes(policy, missing, version)
+      if (rule) {
+        const fixes = [...verbFixes, logBefore(missing, rulesPath, rule)]
+        report('drops', atEntry(rule.path), data, { ...(mayBeIntended.has(ruleIndex) && MAY_BE_INTENDED), fixes })
+      } else {
+        report('unmatched', atKey(rulesPath), data, { fixes: [...verbFixes, logRest(rulesPath)] })
+      }
     }
   },
 })
+
+/** The operations that are not logged, by the index of the rule that drops them. */
+type BlindSpots = ReadonlyMap<number, readonly RecordedOperation[]>
+
+/**
+ * Extends the blind spots of typical requests with the operations that a rule drops for a user, group or namespace that
+ * it lists. Excluding a team's own users or namespaces may be deliberate, so `mayBeIntended` has the indexes of these
+ * rules, which get a lower severity.
+ */
+function withScopedBlindSpots(typicalSpots: BlindSpots, policy: AuditPolicy, version: Minor) {
+  const spots = new Map(typicalSpots)
+  const mayBeIntended = new Set<number>()
+  for (const { rule, name, namespace, dropped } of findDroppedInScopes(policy, version)) {
+    const missing = dropped.filter(({ operation }) => operation.isBlindSpot)
+    if (missing.length === 0 || rule.losesCondition) continue
+    const alreadyMissing = spots.get(rule.index)
+    spots.set(rule.index, [...(alreadyMissing ?? []), ...missing])
+    if (alreadyMissing) continue
+    const isPrivilegedScope = name ? isAdministrator(name) : namespace === 'kube-system'
+    if (!isPrivilegedScope) mayBeIntended.add(rule.index)
+  }
+  return { spots, mayBeIntended }
+}
+
+/** Returns the message data: a summary of the missing operations, and an example, preferably a person's request. */
+function describeBlindSpot(missing: readonly RecordedOperation[], typical: readonly RecordedOperation[]) {
+  const example = missing.find(({ request }) => request.sender === 'person') ?? (missing[0] as RecordedOperation)
+  const senders = formatSenders(typical)
+  if (senders) return { what: senders, request: example.request.action }
+  return { what: formatOperations(missing, typical), request: example.request.text }
+}
 
 const SENDERS: Partial<Record<SenderType, string>> = {
   admin: 'requests of administrators',

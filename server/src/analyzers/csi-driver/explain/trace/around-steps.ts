@@ -24,13 +24,14 @@ export function buildLifecycleStep(shown: ShownMount, { lifecycle }: Preview): S
     const brief = shown.object ? `does not allow ${what}s` : 'needs a CSIDriver'
     return { label: mode, result: 'no-match', reason, ...place, ...markDecidingStep(brief) }
   }
-  const why = volume.isBlock
-    ? 'the modes do not matter for raw block volumes'
-    : shown.object
-      ? `supported by the driver${formatDefaultSuffix(shown, FIELD)}`
-      : 'supported without a CSIDriver'
+  const why = describeModeSupport(shown)
   const mark = shown.object && !volume.isBlock && markDecidingStep(`allows ${what}s`)
   return { label: mode, result: 'match', reason: `${what}; ${why}`, ...place, ...mark }
+}
+
+function describeModeSupport(shown: ShownMount): string {
+  if (shown.facts.volume.isBlock) return 'the modes do not matter for raw block volumes'
+  return shown.object ? `supported by the driver${formatDefaultSuffix(shown, FIELD)}` : 'supported without a CSIDriver'
 }
 
 /** What happens before the volume is mounted for the pod: attaching and staging. */
@@ -89,5 +90,7 @@ function reasonOf(isCalled: Truth, ifCalled: string, otherwise: string): string 
   return isCalled ? ifCalled : otherwise
 }
 
-const resultOf = (isCalled: Truth): StepDraft['result'] =>
-  hasConditions(isCalled) ? 'depends' : isCalled ? 'match' : 'not-reached'
+function resultOf(isCalled: Truth): StepDraft['result'] {
+  if (hasConditions(isCalled)) return 'depends'
+  return isCalled ? 'match' : 'not-reached'
+}

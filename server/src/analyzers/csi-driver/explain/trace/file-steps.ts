@@ -8,9 +8,10 @@ import { formatDefaultSuffix, locateDriverField, markDecidingStep, type ShownMou
 export function buildFsGroupStep(shown: ShownMounted): StepDraft {
   const { fsGroup } = shown.mounted
   const group = shown.facts.pod.fsGroup
+  const resultIfCertain = fsGroup.by === 'none' ? 'not-reached' : 'match'
   return {
     label: group === undefined ? 'fsGroup' : `fsGroup ${group}`,
-    result: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : fsGroup.by === 'none' ? 'not-reached' : 'match',
+    result: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : resultIfCertain,
     reason: `${BY[fsGroup.by]}: ${formatFsGroupReason(fsGroup)}`,
     ...locateDriverField(shown, 'fsGroupPolicy'),
   }
@@ -20,9 +21,10 @@ const BY = { kubelet: 'applied by the kubelet', driver: 'applied by the driver',
 
 export function buildSeLinuxStep(shown: ShownMounted): StepDraft {
   const { option, why } = shown.mounted.selinux
+  const resultIfCertain = option === undefined ? 'not-reached' : 'match'
   return {
     label: 'SELinux',
-    result: why === 'node-unknown' ? 'depends' : option === undefined ? 'not-reached' : 'match',
+    result: why === 'node-unknown' ? 'depends' : resultIfCertain,
     reason: option === undefined ? formatSeLinuxReason(why) : `${formatSeLinuxReason(why)}: ${option}`,
     ...locateDriverField(shown, 'seLinuxMount'),
   }

@@ -36,9 +36,10 @@ export function buildPublishStep(shown: ShownMounted): StepDraft {
 function mapStep(label: 'volume_context' | 'secrets', keys: readonly PublishKey[], shown: ShownMounted): StepDraft {
   const unread = unreadKeys(label, shown)
   const steps = [...keys.map(publishKey => keyStep(publishKey, shown)), ...unread]
+  const resultWithoutKeys = unread.length > 0 ? 'depends' : 'not-reached'
   return {
     label,
-    result: keys.length > 0 ? 'match' : unread.length > 0 ? 'depends' : 'not-reached',
+    result: keys.length > 0 ? 'match' : resultWithoutKeys,
     reason: formatCount(keys.length, unread.length > 0, formatMountSource(shown)),
     ...placeOrDriverPlace(shown, shown.facts.volume.at),
     ...(steps.length > 0 && { steps }),

@@ -41,7 +41,7 @@ export function formatPeerMatchPhrase({ cause, peer, matches }: PeerResult, end:
     case 'target':
       return cause.isLookupMissing
         ? `${formatPeerTarget(cause.target)} needs a dns rule, through which Cilium learns its addresses`
-        : `${formatPeerTarget(cause.target)} ${matches === true ? 'includes' : matches ? 'may include' : 'does not include'} ${end.title}`
+        : `${formatPeerTarget(cause.target)} ${formatInclusion(matches)} ${end.title}`
     case 'not-a-cidr':
       return `${quoteIfNeeded(cause.cidr)} is not a CIDR range`
     case 'not-an-address':
@@ -51,12 +51,16 @@ export function formatPeerMatchPhrase({ cause, peer, matches }: PeerResult, end:
   }
 }
 
-export const formatPeerTarget = (peerTarget: PeerTarget): string =>
-  peerTarget.type === 'nodes'
-    ? 'its set of nodes'
-    : peerTarget.type === 'entity'
-      ? `the entity ${quoteIfNeeded(peerTarget.name)}`
-      : `the name ${quoteIfNeeded(peerTarget.written)}`
+function formatInclusion(matches: PeerResult['matches']): string {
+  if (matches === true) return 'includes'
+  return matches ? 'may include' : 'does not include'
+}
+
+export function formatPeerTarget(peerTarget: PeerTarget): string {
+  if (peerTarget.type === 'nodes') return 'its set of nodes'
+  if (peerTarget.type === 'entity') return `the entity ${quoteIfNeeded(peerTarget.name)}`
+  return `the name ${quoteIfNeeded(peerTarget.written)}`
+}
 
 /** Formats a namespace's label mismatch: "has …", or "is assumed to have …" if the Namespace is in no file. */
 export function formatUnmetByNamespace(unmet: FailedRequirement, end: Endpoint): string {

@@ -69,11 +69,9 @@ export function describeConnectionVerdict(
   const [first = egress] = deciding
   const isUnread = first.verdict === 'depends' && first.why !== 'policies'
   const likely = first.verdict === 'depends' ? first.likely : first.verdict
-  const [text = '', ...details] = isUnread
-    ? [formatUnread(first)]
-    : likely === 'denied'
-      ? deciding.flatMap(side => formatDenial(side, asking, opposites))
-      : [formatAllowed(deciding)]
+  const formatLikelyVerdict = () =>
+    likely === 'denied' ? deciding.flatMap(side => formatDenial(side, asking, opposites)) : [formatAllowed(deciding)]
+  const [text = '', ...details] = isUnread ? [formatUnread(first)] : formatLikelyVerdict()
   const open = first.verdict === 'depends' && !isUnread ? deciding.flatMap(({ conditions }) => conditions) : []
   const conditions = [...caseConditions, ...(open.length > 0 ? [formatConditions(open)] : [])]
   // The text about a pod and its node already states that assumption.

@@ -33,8 +33,9 @@ export default defineCheck<PolicyContext>()({
       hasDeployed &&
       (overTcp !== undefined ||
         (policy.egress.some(needsNames) && hasOtherObjectsInNamespace(context) && !isOnlyForApi(context)))
+    const blockedMessage = pod === undefined ? 'blocked' : 'some'
     report(
-      overTcp ? 'tcp' : pod === undefined ? 'blocked' : 'some',
+      overTcp ? 'tcp' : blockedMessage,
       atKey(sectionPath(policy, 'Egress')),
       { pod: pod ?? '' },
       {

@@ -76,17 +76,8 @@ export function formatUnknownRole({ isUnnamed, role, isDefault, sameName, isCut,
 
 function roleStep(evaluation: BindingResult, request: RequestAttributes, isClosest: boolean): StepDraft {
   const { given, binding, rule } = evaluation
-  const { role, title, rules, complete } = given
-  const result = rule ? 'match' : complete ? 'no-match' : 'depends'
-  const reason = rule
-    ? role
-      ? `rule ${rule.index + 1} allows it`
-      : `allows ${formatRoleRule(rule.rule)}`
-    : complete
-      ? role || given.isDefault
-        ? 'no rule allows it'
-        : 'does not exist'
-      : formatUnknownRole(given).replace(/^which is /, '')
+  const { role, title, rules } = given
+  const { result, reason } = describeRoleResult(evaluation)
   if (!role)
     return { label: title, result, reason, at: atEntry([...binding.model.path, 'roleRef']), object: binding.object }
   const markedRule = isClosest ? evaluation.nearest()?.rule.effective : undefined
@@ -102,6 +93,15 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
     ...(isClosest && { decides: true }),
     ...(steps.length > 0 && { steps: steps.map(step => ({ object: role.object, ...step })) }),
   }
+}
+
+function describeRoleResult({ given, rule }: BindingResult): Pick<StepDraft, 'result' | 'reason'> {
+  if (rule) {
+    const reason = given.role ? `rule ${rule.index + 1} allows it` : `allows ${formatRoleRule(rule.rule)}`
+    return { result: 'match', reason }
+  }
+  if (!given.complete) return { result: 'depends', reason: formatUnknownRole(given).replace(/^which is /, '') }
+  return { result: 'no-match', reason: given.role || given.isDefault ? 'no rule allows it' : 'does not exist' }
 }
 
 /** Builds the trace step for a RoleBinding of the user that is not in the request's namespace. */

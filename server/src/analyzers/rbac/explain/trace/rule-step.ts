@@ -33,15 +33,12 @@ function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
     missed.find(isResourceOrUrlList) ?? missed[0] ?? lists.find(listResult => hasConditions(listResult.answer))
   const isOpen = hasConditions(answer)
   const reason = failed && !isOpen ? `${failed.list}: ${formatListResult(failed)}` : formatGrant(rule, lists)
+  const nearMissSuffix = near ? ' (near miss)' : ''
   return {
     role: 'rule',
     label: `rule ${index + 1}${from ? ` (from ${from.title})` : ''}`,
     result: truthToStepResult(answer),
-    reason: isOpen
-      ? 'depends on a part that a template fills in or that could not be read'
-      : near
-        ? `${reason} (near miss)`
-        : reason,
+    reason: isOpen ? 'depends on a part that a template fills in or that could not be read' : reason + nearMissSuffix,
     ...(!isOpen && { brief: failed ? briefOf(failed) : 'allows it' }),
     at: failed ? atValue(failed.at) : atEntry(rule.path),
     ...(near && { near }),
@@ -55,8 +52,10 @@ function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
  */
 const isResourceOrUrlList = ({ list }: ListResult): boolean => list === 'resources' || list === 'nonResourceURLs'
 
-const briefOf = ({ list, had }: ListResult): string =>
-  had !== '' ? `lacks ${quoteValue(had)}` : list === 'apiGroups' ? 'not the core group' : 'only for some names'
+function briefOf({ list, had }: ListResult): string {
+  if (had !== '') return `lacks ${quoteValue(had)}`
+  return list === 'apiGroups' ? 'not the core group' : 'only for some names'
+}
 
 /** An aggregated rule is located in the role that it comes from. */
 const objectOf = ({ from }: EffectiveRule): { object?: KubernetesObject } => (from ? { object: from.object } : {})

@@ -40,14 +40,14 @@ function formatAnnotation(annotation: Annotation, names: BucketNames): string {
   const lines = [...grants].map(([key, values]) => {
     const { matched } = evaluateBucketKey(key, names)
     const what = matched.length === 0 ? 'no resource' : formatShortList(matched, codeInTable)
-    const which = values.some(isMatchAllPattern)
-      ? 'every label value'
-      : values.length === 0
-        ? 'nothing'
-        : formatShortList(values, codeInTable)
-    return `| ${codeInTable(key)} | ${what} | ${which} |`
+    return `| ${codeInTable(key)} | ${what} | ${formatLabelValues(values)} |`
   })
   return lines.length === 0
     ? 'It is empty and allows nothing.'
     : ['| key | resources | label values |', '| --- | --- | --- |', ...lines].join('\n')
+}
+
+function formatLabelValues(values: readonly string[]): string {
+  if (values.some(isMatchAllPattern)) return 'every label value'
+  return values.length === 0 ? 'nothing' : formatShortList(values, codeInTable)
 }

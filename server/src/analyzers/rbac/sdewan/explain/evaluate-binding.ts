@@ -34,7 +34,8 @@ export function evaluateBucketBinding(
   const entries = annotation?.grants ? annotation.entries.map(entry => evaluateBucketEntry(entry, write)) : []
   const evaluation: Omit<EvaluatedBinding, 'result'> = { binding, roleTitle, role, annotation, entries }
   const result = bindingOutcome(evaluation, write, index, read)
-  return { ...evaluation, result: named ? result : matchesWithDefaultNamespace ? 'no namespace' : 'group' }
+  if (named) return { ...evaluation, result }
+  return { ...evaluation, result: matchesWithDefaultNamespace ? 'no namespace' : 'group' }
 }
 
 /** The index key in main.go: it includes the subject's kind only for service accounts. */

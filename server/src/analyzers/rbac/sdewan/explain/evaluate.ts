@@ -143,11 +143,11 @@ function buildSimpleResult(
   isShown = true,
 ): BucketResult {
   const isAsked = webhook !== 'not-reached' && webhook !== 'not-called'
+  const resultIfAsked = allowed ? 'match' : 'no-match'
+  const result = isAsked ? resultIfAsked : 'not-reached'
   return {
     outcome: { allowed, by, rbac: webhook !== 'not-reached', webhook, reason },
-    steps: isShown
-      ? [buildWebhookStep(allowed && isAsked ? 'match' : isAsked ? 'no-match' : 'not-reached', reason)]
-      : [],
+    steps: isShown ? [buildWebhookStep(result, reason)] : [],
     depends: false,
   }
 }

@@ -19,15 +19,14 @@ export const isWebhookDeciding = (evaluated: BucketResult | undefined): boolean 
 /** The reason of RBAC and that of the webhook, if it is called. The one that decides comes first. */
 export function withWebhookReason(rbac: Reason, evaluated: BucketResult | undefined): Reason {
   if (!evaluated || evaluated.steps.length === 0 || evaluated.outcome.webhook === 'not-reached') return rbac
-  const { webhook, reason, by } = evaluated.outcome
+  const { webhook, reason } = evaluated.outcome
   if (webhook === 'not-called') return withNotes(rbac, capitalize(reason))
   if (!isWebhookDeciding(evaluated)) return withNotes(rbac, `The webhook also allows it: ${reason}`)
-  const unknown =
-    by === 'unlabelled' ? "the object's labels, which are unknown" : 'an annotation that a template fills in'
-  const what = evaluated.depends
-    ? `reads ${unknown}`
-    : webhook === 'error'
-      ? 'fails'
-      : `denies bucket ${evaluated.denied?.bucket}`
-  return { text: `RBAC allows it, but the webhook ${what}` }
+  return { text: `RBAC allows it, but the webhook ${describeObjection(evaluated)}` }
+}
+
+function describeObjection({ outcome, depends, denied }: BucketResult): string {
+  if (!depends) return outcome.webhook === 'error' ? 'fails' : `denies bucket ${denied?.bucket}`
+  if (outcome.by === 'unlabelled') return "reads the object's labels, which are unknown"
+  return 'reads an annotation that a template fills in'
 }

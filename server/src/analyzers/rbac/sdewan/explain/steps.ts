@@ -103,7 +103,7 @@ function evaluatedBindingStep(evaluated: EvaluatedBinding): StepDraft {
     role: 'policy',
     subject: LABEL,
     label: binding.title,
-    result: result === 'allows' ? 'match' : result === 'unknown' ? 'depends' : 'no-match',
+    result: toStepResult(result, result === 'allows'),
     reason: REASONS[result](evaluated) + (isNear ? ' (near miss)' : ''),
     object: binding.object,
     at: atKey([...binding.model.path, 'roleRef']),
@@ -119,12 +119,17 @@ function roleStep({ role, roleTitle, annotation, entries, result, binding }: Eva
   return {
     role: 'policy',
     label: roleTitle,
-    result: result === 'unknown' ? 'depends' : fits ? 'match' : 'no-match',
+    result: toStepResult(result, fits),
     reason: annotation?.grants ? effect : fault,
     object: role?.object ?? binding.object,
     at: atKey(annotation?.path ?? []),
     steps: entries.map(entry => buildBucketEntryStep(entry, annotation)),
   }
+}
+
+function toStepResult(bindingResult: BindingResult, isMatch: boolean): StepDraft['result'] {
+  if (bindingResult === 'unknown') return 'depends'
+  return isMatch ? 'match' : 'no-match'
 }
 
 export function buildBucketEntryStep(
@@ -134,13 +139,7 @@ export function buildBucketEntryStep(
   const at = (span: { start: number; end: number }, inside = entry.inside): Place =>
     annotation?.at(inside, span) ?? atValue([])
   const isAllowed = fits?.includes(true) ?? false
-  const reason = entry.lost
-    ? 'the key is repeated below, and only the last one counts'
-    : !keyFits
-      ? 'does not match the resource'
-      : isAllowed
-        ? 'matches the resource and the bucket'
-        : 'matches the resource, but no value matches the bucket'
+  const reason = describeEntryMatch(entry, keyFits, isAllowed)
   return {
     role: 'rule',
     label: quoteIfNeeded(entry.key),
@@ -159,4 +158,10 @@ export function buildBucketEntryStep(
       ),
     }),
   }
+}
+
+function describeEntryMatch(entry: EvaluatedEntry['entry'], keyFits: boolean, isAllowed: boolean): string {
+  if (entry.lost) return 'the key is repeated below, and only the last one counts'
+  if (!keyFits) return 'does not match the resource'
+  return isAllowed ? 'matches the resource and the bucket' : 'matches the resource, but no value matches the bucket'
 }

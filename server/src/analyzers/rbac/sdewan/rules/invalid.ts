@@ -90,8 +90,7 @@ const notObject = defineCheck<RbacContext>()({
     const root = deref(annotation?.json)
     if (annotation?.state !== 'misshapen' || !root || root.type === 'mapping') return
     const isTwice = root.type === 'scalar' && /^\s*\{/.test(root.text) && typeof root.value === 'string'
-    const what =
-      root.type === 'sequence' ? 'a list' : typeof root.value === 'string' ? 'a string' : `a ${typeof root.value}`
+    const what = root.type === 'sequence' ? 'a list' : `a ${typeof root.value}`
     report(isTwice ? 'twice' : 'found', annotation.at([], root), { what })
   },
 })

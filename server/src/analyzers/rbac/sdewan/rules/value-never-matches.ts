@@ -64,7 +64,8 @@ const emptyAnnotation = defineCheck<RbacContext>()({
     const root = deref(annotation.json)
     const isEmpty = annotation.state === 'read' && annotation.entries.length === 0
     if (annotation.state === 'absent' || isEmpty) {
-      const what = annotation.text === '' ? 'an empty string' : root?.type === 'mapping' ? '{}' : 'null'
+      const emptyJson = root?.type === 'mapping' ? '{}' : 'null'
+      const what = annotation.text === '' ? 'an empty string' : emptyJson
       report('found', atKey(annotation.path), { what })
     }
   },
